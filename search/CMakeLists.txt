@@ -6,6 +6,7 @@ add_library(resalehub_search STATIC
   field_query.cpp
   field_vocabulary.cpp
   fragment_index.cpp
+  hit_cache.cpp
   index_service.cpp
   lexicon.cpp
   listing_index.cpp

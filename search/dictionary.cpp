@@ -95,15 +95,18 @@ void dictionary::renumber_at_once(const std::vector<std::uint32_t>& new_numbers)
   new_numbers_ = std::vector<std::uint32_t>{};
 }
 
-indexed_word& dictionary::renumbered(indexed_word& word) {
-  if (std::exchange(word.numbering, numbering_) != numbering_) {
+indexed_word& dictionary::renumbered(indexed_word& word) const {
+  if (word.numbering.load(std::memory_order_acquire) == numbering_) return word;
+  const std::lock_guard lock(*renumbering_mutex_);
+  if (word.numbering.load(std::memory_order_relaxed) != numbering_) {
     word.titles.renumber(new_numbers_);
     word.descriptions.renumber(new_numbers_);
+    word.numbering.store(numbering_, std::memory_order_release);
   }
   return word;
 }
 
-std::vector<dictionary::match> dictionary::find(const term_list& terms, closeness least) {
+std::vector<dictionary::match> dictionary::find(const term_list& terms, closeness least) const {
   std::vector<match> found;
   const auto add = [&](indexed_word* word, closeness how) {
     // A word spans two cache lines. Loading all words at once hides most of the wait.
@@ -132,7 +135,7 @@ std::vector<dictionary::match> dictionary::find(const term_list& terms, closenes
   return found;
 }
 
-std::vector<const indexed_word*> dictionary::complete(const std::string& folded_prefix) {
+std::vector<const indexed_word*> dictionary::complete(const std::string& folded_prefix) const {
   std::vector<const indexed_word*> found;
   for (const auto& source : terms_.find_with_prefix(folded_prefix))
     if (source.is_folded_word) found.push_back(&renumbered(*source.word));

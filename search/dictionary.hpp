@@ -4,10 +4,14 @@
 /// and its stems take no memory for each listing.
 ///
 /// Renumbering all postings at once would hold up the searches. So a word is renumbered when it is
-/// next used, or when its turn comes; this is why the functions that read are not const.
+/// next used, or when its turn comes. The const functions do that, too, and several threads may
+/// call them at the same time.
 
+#include <atomic>
 #include <cstdint>
 #include <deque>
+#include <memory>
+#include <mutex>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -26,7 +30,7 @@ struct indexed_word {
   postings titles;
   postings descriptions;
   word_number number = 0;
-  std::uint32_t numbering = 0;  ///< tells whether the postings have been renumbered
+  std::atomic<std::uint32_t> numbering = 0;  ///< tells whether the postings have been renumbered
 
   std::string_view text() const { return std::string_view{*key}.substr(1); }
 };
@@ -59,12 +63,12 @@ class dictionary {
   void renumber_at_once(const std::vector<std::uint32_t>& new_numbers);
 
   /// Returns the words that are at least this close to the terms, each once, by ascending number.
-  std::vector<match> find(const term_list& terms, closeness least);
-  std::vector<const indexed_word*> complete(const std::string& folded_prefix);
+  std::vector<match> find(const term_list& terms, closeness least) const;
+  std::vector<const indexed_word*> complete(const std::string& folded_prefix) const;
 
  private:
   term_list terms_of_word(const indexed_word& word) const;
-  indexed_word& renumbered(indexed_word& word);
+  indexed_word& renumbered(indexed_word& word) const;
 
   std::unordered_map<std::string, indexed_word> words_;
   term_table terms_;
@@ -75,6 +79,8 @@ class dictionary {
   std::size_t words_to_renumber_ = 0;
   std::uint32_t numbering_ = 0;  ///< counts the calls of `start_renumbering`
   std::vector<std::uint32_t> new_numbers_;
+  /// A pointer, so that the dictionary can be moved.
+  std::unique_ptr<std::mutex> renumbering_mutex_ = std::make_unique<std::mutex>();
 };
 
 }  // namespace resalehub::search

@@ -5,13 +5,21 @@
 
 namespace resalehub::search {
 
+void field_index::use_languages(const further_languages& languages) {
+  languages_ = languages;
+  for (auto& [id, one] : fields_) one.words.use_languages(languages);
+}
+
 void field_index::append(const document& listing) {
   const auto entry = static_cast<std::uint32_t>(row_starts_.size() - 1);
   for (const auto& [id, stored] : fields_of(listing.card)) {
     const auto next_number = static_cast<std::uint32_t>(fields_.size());
     const auto [found, is_new] = fields_.try_emplace(id);
     auto& owner = found->second;
-    if (is_new) owner.number = next_number;
+    if (is_new) {
+      owner.number = next_number;
+      owner.words.use_languages(languages_);
+    }
     for (auto& content : facet_values_of(stored)) {
       rows_.push_back(find_or_add(owner, std::move(content)));
       entries_by_value_[rows_.back()].append(entry);
@@ -77,8 +85,9 @@ void field_index::renumber(const std::vector<std::uint32_t>& new_numbers) {
 bool field_index::contains(std::uint32_t entry, const document& listing) {
   std::vector<value_number> expected;
   for (const auto& [id, stored] : fields_of(listing.card)) {
-    auto* owner = find_field(id);
-    if (owner == nullptr) return false;
+    const auto known = fields_.find(id);
+    if (known == fields_.end()) return false;
+    auto* owner = &known->second;
     for (const auto& content : facet_values_of(stored)) {
       const auto found = owner->values.find(content);
       if (found == owner->values.end() || !entries_by_value_[found->second].contains(entry))
@@ -92,12 +101,13 @@ bool field_index::contains(std::uint32_t entry, const document& listing) {
   return std::ranges::equal(expected, row_of(entry));
 }
 
-field_index::field* field_index::find_field(std::string_view id) {
+const field_index::field* field_index::find_field(std::string_view id) const {
   const auto found = fields_.find(id);
   return found != fields_.end() ? &found->second : nullptr;
 }
 
-const postings* field_index::entries_with(std::string_view field_id, const facet_value& content) {
+const postings* field_index::entries_with(std::string_view field_id,
+                                          const facet_value& content) const {
   const auto* owner = find_field(field_id);
   if (owner == nullptr) return nullptr;
   const auto found = owner->values.find(content);

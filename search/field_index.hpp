@@ -2,7 +2,8 @@
 /// Part of listing_index: the values that its entries have in their fields. Each different value of
 /// a field gets a small number, and an entry is a row of such numbers, so filtering and counting
 /// compare no strings. Rows take less memory than a column for each field, because a listing has
-/// only a few of the market's fields. Nothing here depends on the settings. One thread.
+/// only a few of the market's fields. Of the settings, only the languages matter here. Several
+/// threads may call the const functions at the same time.
 
 #include <array>
 #include <cstdint>
@@ -42,6 +43,8 @@ class field_index {
     facet_value content;
   };
 
+  /// See `dictionary::use_languages`.
+  void use_languages(const further_languages& languages);
   /// Adds the next entry. Every entry of the listing_index must be added, also without fields.
   void append(const document& listing);
   /// See `postings::renumber`. It also drops the values that no entry has any more.
@@ -50,9 +53,9 @@ class field_index {
   bool contains(std::uint32_t entry, const document& listing);
 
   /// Returns null if no entry has ever had the field.
-  field* find_field(std::string_view id);
+  const field* find_field(std::string_view id) const;
   /// Returns null if no entry has the value.
-  const postings* entries_with(std::string_view field_id, const facet_value& content);
+  const postings* entries_with(std::string_view field_id, const facet_value& content) const;
 
   std::size_t field_count() const { return fields_.size(); }
   /// All value numbers are below this one.
@@ -71,6 +74,7 @@ class field_index {
   void add_short_row(std::uint32_t entry);
 
   std::map<std::string, field, std::less<>> fields_;
+  further_languages languages_;
   std::vector<value> values_;
   std::vector<postings> entries_by_value_;
   std::vector<value_number> rows_;

@@ -6,7 +6,7 @@
 
 namespace resalehub::search {
 
-field_query::field_query(field_index& index, std::span<const field_filter> filters,
+field_query::field_query(const field_index& index, std::span<const field_filter> filters,
                          std::span<const std::string> counted_fields)
     : index_(index), filters_(filters), counted_fields_(counted_fields) {
   check(filters.size() <= field_filters_max, "the gateway limits the field filters of a search");

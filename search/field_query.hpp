@@ -15,7 +15,7 @@ namespace resalehub::search {
 class field_query {
  public:
   /// All arguments must outlive the query.
-  field_query(field_index& index, std::span<const field_filter> filters,
+  field_query(const field_index& index, std::span<const field_filter> filters,
               std::span<const std::string> counted_fields);
 
   /// Returns false if the search neither filters nor counts fields.
@@ -73,7 +73,7 @@ class field_query {
   bool count_full_row(std::uint32_t entry);
   void compare_with_filters(value_number number);
 
-  field_index& index_;
+  const field_index& index_;
   std::span<const field_filter> filters_;
   std::span<const std::string> counted_fields_;
   filter_set all_filters_ = 0;

@@ -32,11 +32,10 @@ void field_vocabulary::add_names(const named_thing& thing, const market::transla
 
 std::vector<field_vocabulary::occurrences> field_vocabulary::find(const term_list& terms,
                                                                   closeness least,
-                                                                  field_index& index) {
+                                                                  const field_index& index) const {
   std::vector<occurrences> found;
   for (const auto& defined : text_fields_)
-    if (auto* field = index.find_field(defined.id)) {
-      field->words.use_languages(lexicon_.languages());
+    if (const auto* field = index.find_field(defined.id)) {
       for (const auto& [word, number, how] : field->words.find(terms, least))
         found.push_back({.category = defined.category, .entries = &word->descriptions, .how = how});
     }

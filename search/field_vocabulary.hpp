@@ -1,7 +1,7 @@
 #pragma once
 /// Finds the words of a query in what the settings give to listings: the names of categories, the
 /// names of options, and the texts of fields. It is built anew from each revision, so renaming an
-/// option or adding a language touches no listing. One thread.
+/// option or adding a language touches no listing. Several threads may search it at the same time.
 
 #include <string>
 #include <string_view>
@@ -29,7 +29,8 @@ class field_vocabulary {
   const search::lexicon& lexicon() const { return lexicon_; }
 
   /// Finds a word by its terms, like `dictionary::find`, but in no particular order.
-  std::vector<occurrences> find(const term_list& terms, closeness least, field_index& index);
+  std::vector<occurrences> find(const term_list& terms, closeness least,
+                                const field_index& index) const;
 
  private:
   struct defined_field {

@@ -13,7 +13,6 @@ namespace {
 constexpr std::size_t page_rows = 1000;
 /// A search may have to wait for one step, so this should take about a millisecond.
 constexpr std::size_t changes_per_step = 64;
-constexpr std::size_t cached_hit_bytes_max = std::size_t{16} << 20;
 
 std::string documents_prefix(keys::partition_number partition) {
   return keys::index_row_key(partition, documents_index, "");
@@ -28,6 +27,10 @@ document decode_document(std::string_view row) {
 
 auction::bid decode_bid(std::string_view row) {
   return unpack_trusted<auction::bid>(row, "a stored bid can be read");
+}
+
+problem not_leading_problem() {
+  return {code::shard_unavailable, "the leader or the slots of a partition have changed"};
 }
 
 }  // namespace
@@ -52,29 +55,39 @@ void index_service::schedule_step() {
 }
 
 void index_service::step() {
+  std::unique_lock turn(turn_mutex_);
   is_step_scheduled_ = false;
-  if (!is_built()) {
-    use_current_settings();  // so that the first search need not stem all words again
-    build_from_ = read_page(build_from_, [this](auto partition, const document& listing) {
-      index_.put(partition, listing);
-    });
-    if (build_from_.empty()) read_all_bids();
-    built_percent_ = build_from_.empty()
-                         ? 100
-                         : 100 * std::size_t{keys::partition_of_key(build_from_)} / group_count();
-    if (is_built() && index_.size() > 0)
-      log_event(log_level::info, "search_index_built", {{"listings", index_.size()}});
-  }
+  if (!is_built()) continue_build();
   take_changes();
   if (!changed_.empty()) refresh(changed_.begin()->first);
-  for (auto& one : std::exchange(waiting_, {})) respond_or_wait(std::move(one));
   listings_ = index_.size();
   dead_entries_ = index_.dead_entries();
+  auto waiting = std::exchange(waiting_, {});
+  turn.unlock();
+  for (auto& one : waiting) respond_or_wait(std::move(one));
   if (!is_built()) schedule_step();
 }
 
+void index_service::continue_build() {
+  use_current_settings();  // so that the first search need not stem all words again
+  const std::lock_guard changing(index_mutex_);
+  build_from_ = read_page(build_from_, [this](auto partition, const document& listing) {
+    index_.put(partition, listing);
+  });
+  if (build_from_.empty()) read_all_bids();
+  built_percent_ = build_from_.empty()
+                       ? 100
+                       : 100 * std::size_t{keys::partition_of_key(build_from_)} / group_count();
+  if (is_built() && index_.size() > 0)
+    log_event(log_level::info, "search_index_built", {{"listings", index_.size()}});
+}
+
 void index_service::use_current_settings() {
-  if (ports_.settings != nullptr) index_.use_settings(ports_.settings->current());
+  if (ports_.settings == nullptr) return;
+  auto current = ports_.settings->current();
+  if (current == index_.settings()) return;
+  const std::lock_guard changing(index_mutex_);
+  index_.use_settings(std::move(current));
 }
 
 /// After a crash, the store may have rows of an added partition that the stored map lacks.
@@ -111,20 +124,6 @@ std::optional<document> index_service::read_document(const std::string& key) con
   return row ? std::optional{decode_document(*row)} : std::nullopt;
 }
 
-/// Searches often return the same listings, and the store takes longer for a hit than the index.
-std::optional<document> index_service::read_hit(const listing_key& key) {
-  if (const auto cached = recent_hits_.find(key); cached != recent_hits_.end())
-    return cached->second;
-  const auto row = ports_.store.get(family::rows, document_key(key.first, key.second));
-  if (!row) return std::nullopt;
-  if (hit_bytes_ > cached_hit_bytes_max) {
-    recent_hits_.clear();
-    hit_bytes_ = 0;
-  }
-  hit_bytes_ += sizeof(document) + row->size();
-  return recent_hits_.emplace(key, decode_document(*row)).first->second;
-}
-
 void index_service::take_changes() {
   for (auto& key : ports_.store.take_changed_keys()) {
     const auto partition = keys::partition_of_key(key);
@@ -136,7 +135,10 @@ void index_service::take_changes() {
   if (!changed_.empty()) schedule_step();
 }
 
-bool index_service::owns_slots_of(const local_search& part) {
+bool index_service::is_readable(const local_search& part) {
+  const auto& readable = part.readable != nullptr ? *part.readable : ports_.readable;
+  for (const auto partition : part.partitions)
+    if (partition >= readable.size() || !readable[partition]) return false;
   take_changes();
   return std::ranges::equal(part.partitions, part.slots, [this](auto partition, slot_range slots) {
     const auto [owned, is_new] = owned_slots_.try_emplace(partition);
@@ -152,6 +154,7 @@ void index_service::refresh(keys::partition_number partition) {
   const auto found = changed_.find(partition);
   if (found == changed_.end()) return;
   auto& rows = found->second;
+  const std::lock_guard changing(index_mutex_);
   for (std::size_t count = 0; count < changes_per_step && !rows.empty(); ++count) {
     const auto key = rows.extract(rows.begin());
     if (keys::is_in_index(key.value(), auction::bids_index)) refresh_bid(key.value());
@@ -196,12 +199,16 @@ void index_service::search(local_search part) {
 
 void index_service::respond_or_wait(waiting_search waiting) {
   const auto& part = waiting.part;
-  const auto found = try_search(part);
-  const bool is_behind = !found && (found.problem().code == code::index_building ||
-                                    found.problem().code == code::projection_lagging);
+  std::unique_lock turn(turn_mutex_);
+  const auto prepared = prepare_search(part);
+  const bool is_behind = !prepared && (prepared.problem().code == code::index_building ||
+                                       prepared.problem().code == code::projection_lagging);
   // Clients can invent commit tokens, so waiting searches must leave room for the others.
   if (is_behind && ports_.clock.steady_now() < waiting.until && waiting_.size() < searches_max_ / 4)
     return waiting_.push_back(std::move(waiting));
+  const auto found =
+      prepared ? run_search(part, *prepared, turn) : result<results>{prepared.problem()};
+  turn.unlock();
   --searches_;
   if (!found) return part.sink->deliver_scan({part.ticket, found.problem()});
   std::vector<listed_row> rows(1);
@@ -209,20 +216,10 @@ void index_service::respond_or_wait(waiting_search waiting) {
   part.sink->deliver_scan({part.ticket, std::move(rows)});
 }
 
-result<results> index_service::try_search(const local_search& part) {
-  const auto& readable = part.readable != nullptr ? *part.readable : ports_.readable;
-  const auto is_readable = [&] {
-    return std::ranges::all_of(part.partitions,
-                               [&](keys::partition_number partition) {
-                                 return partition < readable.size() && readable[partition];
-                               }) &&
-           owns_slots_of(part);
-  };
-  problem not_leading{code::shard_unavailable,
-                      "the leader or the slots of a partition have changed"};
+result<std::uint64_t> index_service::prepare_search(const local_search& part) {
   if (part.deadline <= ports_.clock.steady_now())
     return problem{code::deadline_exceeded, "the search was not served in time"};
-  if (!is_readable()) return not_leading;
+  if (!is_readable(part)) return not_leading_problem();
   if (!is_built()) return building_problem();
   // Read the positions before taking the changes, which then reach at least as far.
   std::uint64_t index_seq = 0;
@@ -243,13 +240,23 @@ result<results> index_service::try_search(const local_search& part) {
     return problem{code::projection_lagging, "The search index has not caught up yet."}.with(
         "lag", static_cast<std::int64_t>(lag));
   use_current_settings();
-  auto found = index_.search(
-      part.wanted, part.partitions,
-      [this](auto partition, const listing_id& id) {
-        return read_hit({partition, id});
-      },
-      part.slots);
-  if (!is_readable()) return not_leading;  // a snapshot may have replaced some of the rows
+  return index_seq;
+}
+
+result<results> index_service::run_search(const local_search& part, std::uint64_t index_seq,
+                                          std::unique_lock<std::mutex>& turn) {
+  const auto read_hit = [this](keys::partition_number partition, const listing_id& id) {
+    return recent_hits_.find_or_read({partition, id}, [&] {
+      return ports_.store.get(family::rows, document_key(partition, id));
+    });
+  };
+  std::shared_lock searching(index_mutex_);
+  turn.unlock();
+  auto found = index_.search(part.wanted, part.partitions, read_hit, part.slots);
+  searching.unlock();  // first, because the thread that has the turn may wait for it
+  turn.lock();
+  // A snapshot may have replaced some of the rows.
+  if (!is_readable(part)) return not_leading_problem();
   found.index_seq = index_seq;
   return found;
 }
@@ -265,12 +272,16 @@ problem index_service::building_problem() const {
 
 void index_service::verify(scan page) {
   ports_.worker.submit([this, page = std::move(page)](const state_store&) {
-    page.sink->deliver_scan({page.ticket, verify_page(std::max(page.from, documents_prefix(0)))});
+    std::unique_lock turn(turn_mutex_);
+    auto rows = verify_page(std::max(page.from, documents_prefix(0)));
+    turn.unlock();
+    page.sink->deliver_scan({page.ticket, std::move(rows)});
   });
 }
 
 result<std::vector<listed_row>> index_service::verify_page(const std::string& from) {
   if (!is_built()) return building_problem();
+  const std::lock_guard alone(index_mutex_);
   std::map<std::string, bool> is_equal;
   const auto next = read_page(from, [&](auto partition, const document& listing) {
     is_equal[document_key(partition, listing.card.id)] = index_.contains(partition, listing);

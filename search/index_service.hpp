@@ -3,15 +3,19 @@
 /// from it. It reads all rows at the start, and then each row again whose key the store reports as
 /// changed. So log entries, snapshots and dropped replicas need no code of their own here.
 ///
-/// Any thread may call it, and no call waits. The work runs in short steps on `worker`, which alone
-/// touches the index.
+/// Any thread may call it, and no call waits. The work runs in short steps on the threads of
+/// `worker`. They take turns at preparing a search and at changing the index, but search at the
+/// same time. A change waits only for the searches that are running, because it keeps its turn.
 
 #include <atomic>
+#include <mutex>
 #include <set>
+#include <shared_mutex>
 
 #include "base/ports.hpp"
 #include "config/metric.hpp"
 #include "search/client.hpp"
+#include "search/hit_cache.hpp"
 #include "search/listing_index.hpp"
 #include "storage/state_reader.hpp"
 
@@ -19,7 +23,7 @@ namespace resalehub::search {
 
 struct index_ports {
   state_store& store;
-  state_reader& worker;  ///< must run one read at a time, and stop before the service is destroyed
+  state_reader& worker;  ///< must stop before the service is destroyed
   const clock_port& clock;
   /// For each partition: true while this node may answer for it.
   const std::vector<std::atomic<bool>>& readable;
@@ -66,18 +70,24 @@ class index_service {
 
   void schedule_step();
   void step();
+  void respond_or_wait(waiting_search waiting);
+  /// Gives up the turn while it searches.
+  result<results> run_search(const local_search& part, std::uint64_t index_seq,
+                             std::unique_lock<std::mutex>& turn);
+
+  // These need the turn, unless they are const.
+  void continue_build();
   void use_current_settings();
   std::string read_page(const std::string& from, const row_visitor& visit) const;
   std::optional<document> read_document(const std::string& key) const;
-  std::optional<document> read_hit(const listing_key& key);
   void take_changes();
-  bool owns_slots_of(const local_search& part);
+  bool is_readable(const local_search& part);
   keys::partition_number group_count() const;
   void refresh(keys::partition_number partition);
   void refresh_bid(std::string_view key);
   void read_all_bids();
-  result<results> try_search(const local_search& part);
-  void respond_or_wait(waiting_search waiting);
+  /// Brings the index up to date for this search. Returns its `results::index_seq`.
+  result<std::uint64_t> prepare_search(const local_search& part);
   result<std::vector<listed_row>> verify_page(const std::string& from);
   problem building_problem() const;
 
@@ -91,15 +101,17 @@ class index_service {
   gauge dead_entries_{ports_.metrics, "resalehub_search_dead_entries",
                       "Old versions of listings that the search index still holds."};
 
-  // Only the worker uses these.
+  hit_cache recent_hits_;
+
+  /// The thread that holds this mutex has the turn. It guards all members below.
+  std::mutex turn_mutex_;
+  /// Only the thread that has the turn may lock it: shared to search, exclusively to change.
+  std::shared_mutex index_mutex_;
   listing_index index_;
   std::string build_from_;  ///< key of the next row that the build reads
   /// The keys of the rows to read again. A partition without any has no element.
   std::map<keys::partition_number, std::set<std::string>> changed_;
-  // Two caches, from which `take_changes` removes outdated elements.
-  std::map<keys::partition_number, slot_range> owned_slots_;
-  boost::unordered_flat_map<listing_key, document, listing_key_hash> recent_hits_;
-  std::size_t hit_bytes_ = 0;  ///< added to `recent_hits_` since it was last cleared
+  std::map<keys::partition_number, slot_range> owned_slots_;  ///< a cache of the store
   std::vector<waiting_search> waiting_;
 };
 

@@ -112,6 +112,7 @@ void listing_index::use_settings(settings_pointer settings) {
   if (settings == field_words_.settings()) return;
   field_words_ = field_vocabulary{std::move(settings)};
   words_.use_languages(field_words_.lexicon().languages());
+  fields_.use_languages(field_words_.lexicon().languages());
 }
 
 // -- verification ---------------------------------------------------------------------------------

@@ -1,7 +1,8 @@
 #pragma once
 /// The inverted index of the published listings of all partitions on one node, in memory. It holds
 /// no texts. A change appends a new entry and marks the old one as dead; dead entries are dropped
-/// when they are a quarter of all. Results do not depend on the order of the changes. One thread.
+/// when they are a quarter of all. Results do not depend on the order of the changes. Several
+/// threads may call the const functions at the same time; any other call must run alone.
 ///
 /// During a split or merge, two partitions have rows of the same listing. Each gets its own entry.
 
@@ -47,10 +48,11 @@ class listing_index {
   /// The settings give the following searches their languages, synonyms and names. It costs nothing
   /// to pass the same settings again; another language stems all words again.
   void use_settings(settings_pointer settings);
+  const settings_pointer& settings() const { return field_words_.settings(); }
   /// Searches the listings of these partitions. Calls `read` for each hit that needs JSON.
   /// `slots` may limit each of the partitions to a range.
   results search(const request& wanted, const partition_list& partitions,
-                 const document_reader& read, const std::vector<slot_range>& slots = {});
+                 const document_reader& read, const std::vector<slot_range>& slots = {}) const;
 
   /// Returns true if the index has this listing with its attributes, its fields and all its words.
   bool contains(keys::partition_number partition, const document& listing);

@@ -20,7 +20,7 @@ namespace resalehub::search {
 /// give them points, and the filters decide.
 class listing_index::query_run {
  public:
-  query_run(listing_index& index, const request& wanted, std::string_view text,
+  query_run(const listing_index& index, const request& wanted, std::string_view text,
             const partition_list& partitions, const std::vector<slot_range>& slots)
       : index_(index),
         wanted_(wanted),
@@ -410,7 +410,7 @@ class listing_index::query_run {
     fields_.add_counts(found);
   }
 
-  listing_index& index_;
+  const listing_index& index_;
   const request& wanted_;
   const matcher matcher_;
   const bool filters_attributes_ = matcher_.filters_attributes();
@@ -430,7 +430,8 @@ class listing_index::query_run {
 };
 
 results listing_index::search(const request& wanted, const partition_list& partitions,
-                              const document_reader& read, const std::vector<slot_range>& slots) {
+                              const document_reader& read,
+                              const std::vector<slot_range>& slots) const {
   constexpr std::size_t completed_bytes_min = 2;
   const auto& typed = wanted.criteria.q;
   const std::string_view text = typed ? std::string_view{typed->value} : "";

@@ -9,7 +9,7 @@ namespace resalehub::search {
 namespace {
 
 constexpr std::size_t remembered_bytes_max = std::size_t{4} << 20;
-constexpr std::size_t bytes_of_empty_scan = 100;
+constexpr std::size_t bytes_of_empty_scan = 150;
 
 }  // namespace
 
@@ -49,12 +49,7 @@ void term_table::close_gaps() {
   for_typos_.clear();
   for (auto& term : std::exchange(in_order_, {}))
     if (term != nullptr) append(std::move(term));
-  forget_scans();
-}
-
-void term_table::forget_scans() {
-  scans_.clear();
-  remembered_bytes_ = 0;
+  cache_ = std::make_unique<scan_cache>();
 }
 
 std::span<const term_table::source> term_table::find(const std::string& term) const {
@@ -95,19 +90,36 @@ void term_table::scan(const term_list& typed, std::uint32_t begin,
   std::ranges::unique_copy(possible, std::back_inserter(found));
 }
 
-std::vector<term_table::source> term_table::find_resembling(const term_list& typed) {
-  if (positions_.empty()) return {};
-  if (remembered_bytes_ > remembered_bytes_max) forget_scans();
+std::shared_ptr<const term_table::remembered_scan> term_table::complete_scan(
+    const term_list& typed) const {
   std::string key;
   for (const auto& term : typed) (key += term) += '\0';
-  const auto [remembered, is_new] = scans_.try_emplace(key);
-  if (is_new) remembered_bytes_ += bytes_of_empty_scan + key.size();
-  auto& [end, found] = remembered->second;
-  if (const auto count = static_cast<std::uint32_t>(in_order_.size()); end < count) {
-    const auto known = found.size();
-    scan(typed, std::exchange(end, count), found);
-    remembered_bytes_ += (found.size() - known) * sizeof(std::uint32_t);
+  std::unique_lock lock(cache_->mutex);
+  const auto remembered = cache_->scans.find(key);
+  auto earlier = remembered != cache_->scans.end() ? remembered->second : nullptr;
+  lock.unlock();
+  const auto count = static_cast<std::uint32_t>(in_order_.size());
+  if (earlier && earlier->end == count) return earlier;
+  auto whole = std::make_shared<remembered_scan>(earlier ? *earlier : remembered_scan{});
+  scan(typed, std::exchange(whole->end, count), whole->found);
+
+  lock.lock();
+  if (cache_->bytes > remembered_bytes_max) {
+    cache_->scans.clear();
+    cache_->bytes = 0;
   }
+  auto& kept = cache_->scans[key];
+  if (kept) cache_->bytes -= kept->found.size() * sizeof(std::uint32_t);
+  else cache_->bytes += bytes_of_empty_scan + key.size();
+  cache_->bytes += whole->found.size() * sizeof(std::uint32_t);
+  kept = whole;
+  return whole;
+}
+
+std::vector<term_table::source> term_table::find_resembling(const term_list& typed) const {
+  if (positions_.empty()) return {};
+  const auto whole = complete_scan(typed);
+  const auto& found = whole->found;
   prefetch(found);
   std::vector<source> sources;
   sources.reserve(2 * found.size());

@@ -1,6 +1,6 @@
 #pragma once
 /// Part of listing_index: the words of each entry's title in their order, as the numbers that the
-/// dictionary has given them. One thread.
+/// dictionary has given them.
 
 #include <cstdint>
 #include <span>

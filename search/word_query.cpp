@@ -46,7 +46,7 @@ std::size_t count_postings(std::span<const scored_postings> lists) {
 
 // -- looking up -----------------------------------------------------------------------------------
 
-word_query::word_query(const query& parsed, const request& wanted, dictionary& words,
+word_query::word_query(const query& parsed, const request& wanted, const dictionary& words,
                        const title_table& titles, std::size_t entry_count)
     : titles_(titles),
       is_tolerant_(is_tolerant(wanted.words)),
@@ -61,7 +61,7 @@ closeness word_query::least_closeness(const reading& one) const {
                                                             : closeness::same_stem;
 }
 
-void word_query::add_reading(const reading& one, dictionary& words) {
+void word_query::add_reading(const reading& one, const dictionary& words) {
   found_reading found{.covered = one.covered, .words = {}};
   for (const auto& terms : one.words) {
     auto matches = words.find(terms, least_closeness(one));

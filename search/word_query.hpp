@@ -40,7 +40,7 @@ struct candidate {
 class word_query {
  public:
   /// All references must outlive this object.
-  word_query(const query& parsed, const request& wanted, dictionary& words,
+  word_query(const query& parsed, const request& wanted, const dictionary& words,
              const title_table& titles, std::size_t entry_count);
 
   /// Returns how close a word of a listing must be to the word of a reading.
@@ -73,7 +73,7 @@ class word_query {
 
     bool is_at(const title_words& title, std::size_t position) const;
   };
-  void add_reading(const reading& one, dictionary& words);
+  void add_reading(const reading& one, const dictionary& words);
   void add_phrase(const found_reading& found, int points);
 
   const title_table& titles_;

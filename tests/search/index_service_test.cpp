@@ -1,6 +1,8 @@
 #include "search/index_service.hpp"
 
 #include <catch2/catch.hpp>
+#include <future>
+#include <thread>
 
 #include "actors/entity/row_key.hpp"
 #include "tests/storage/store_samples.hpp"
@@ -12,6 +14,13 @@ namespace {
 struct recorded_response final : scan_sink {
   void deliver_scan(scan_response response) override { rows = std::move(response.outcome); }
   std::optional<result<std::vector<listed_row>>> rows;
+};
+
+struct promised_response final : scan_sink {
+  void deliver_scan(scan_response response) override {
+    rows.set_value(std::move(response.outcome));
+  }
+  std::promise<result<std::vector<listed_row>>> rows;
 };
 
 /// A store with two partitions, and its index.
@@ -174,6 +183,61 @@ TEST_CASE_METHOD(indexed_store, "verification finds lost changes, but not those 
   write(1, 2000, 2004, "lamp");
   (void)store->take_changed_keys();
   CHECK(count_differences() == 7);
+}
+
+TEST_CASE("a hit whose row changes while it is read is not cached") {
+  hit_cache cache;
+  const listing_key key{0, listing_id(1, {1})};
+  const auto read = [&](const char* stored_title, bool is_changed_meanwhile) {
+    const auto hit = cache.find_or_read(key, [&] {
+      if (is_changed_meanwhile) cache.erase(key);
+      return packed(document{.card = {.id = key.second, .title = stored_title}});
+    });
+    return std::string{hit->card.title};
+  };
+  CHECK(read("old", true) == "old");
+  CHECK(read("new", false) == "new");
+  CHECK(read("not read", false) == "new");
+}
+
+TEST_CASE_METHOD(indexed_store, "searches on four threads see each change whole and at once") {
+  constexpr slot_number listings = 40;
+  write(0, 0, listings, "wooden lamp");
+  write(1, 0, listings, "wooden lamp");
+  for (auto& one : readable) one = true;
+  auto threads = make_state_reader(*store, 4);
+  service.emplace(index_ports{*store, *threads, *this, readable, metrics, map}, 64);
+  const auto find = [&](request wanted) {
+    const auto sink = std::make_shared<promised_response>();
+    auto rows = sink->rows.get_future();
+    service->search({.wanted = std::move(wanted),
+                     .partitions = {0, 1},
+                     .slots = map.current()->ranges,
+                     .deadline = {10'000},
+                     .sink = sink});
+    return merge_results(rows.get(), 1).value();
+  };
+  std::atomic<int> wrong_totals = 0;
+  std::vector<std::jthread> clients;
+  for (const auto* words : {"lamp", "wooden", "woden lamp", "woden"})
+    clients.emplace_back([&, words](const std::stop_token& stop) {
+      const auto mode = words[2] == 'd' ? word_mode::approximate : request{}.words;
+      do {
+        if (find({.criteria = {.q = words}, .words = mode}).total != 2 * listings) ++wrong_totals;
+      } while (!stop.stop_requested());
+    });
+  // Each round adds terms, and makes the index renumber its entries.
+  for (int round = 100; round < 200; ++round) {
+    const auto model = "model" + std::to_string(round);
+    write(0, 0, listings, "wooden lamp " + model);
+    service->wake();
+    const auto found = find({.criteria = {.q = model}});
+    CHECK(found.total == listings);
+    CHECK_THAT(found.hits.at(0).view.value().card.title, Catch::Contains(model));
+  }
+  clients.clear();
+  threads.reset();
+  CHECK(wrong_totals == 0);
 }
 
 }  // namespace
