@@ -7,6 +7,7 @@
 #include <list>
 #include <utility>
 
+#include "actors/runtime/actor_scheduler.hpp"
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "cluster/node/joining.hpp"
@@ -25,15 +26,6 @@ constexpr milliseconds membership_check_interval{1000};
 constexpr milliseconds handover_poll_interval{10};
 constexpr milliseconds disk_check_interval{250};
 constexpr milliseconds purge_poll_interval{250};
-
-caf::actor_system_config& configure_scheduler(caf::actor_system_config& config, int workers) {
-  // CAF's default scheduler policy, "stealing", delayed ticks by seconds while other actors were
-  // busy.
-  config.set("scheduler.policy", caf::atom("sharing"));
-  config.set("scheduler.max-threads", static_cast<std::size_t>(workers));
-  config.set("scheduler.max-throughput", std::size_t{256});
-  return config;
-}
 
 std::string random_bytes(entropy_port& entropy, std::size_t count) {
   std::string bytes(count, '\0');
@@ -194,8 +186,7 @@ result<done> real_node::open() {
   TRY(is_initialised, data_directory::is_initialised(options_.directory));
   const bool joins = !is_initialised && !options_.join.empty();
   TRY(first, make_first_node_identity(options_.actors.partitions, options_.actors.parts,
-                                      {.first_format = data_format, .payments = options_.payments},
-                                      *ports_.entropy));
+                                      options_.actors.market, *ports_.entropy));
   auto opened = joins ? join() : open_data_directory(first);
   if (!opened) return opened;
   TRY(start_count, directory_->increment_start_count());
@@ -255,7 +246,8 @@ result<done> real_node::join() {
   identity.partitions = response.partitions;
   identity.chat_slots = response.chat_slots;
   identity.format = response.known.format;
-  identity.market = {.first_format = response.market.first_format, .payments = options_.payments};
+  identity.market = response.market;
+  identity.market.payments = options_.payments;
   identity.secrets = {{"node", key}, {"cluster", response.secret}};
   if (auto opened = open_data_directory(identity); !opened) return opened;
   return directory_->save_peers(encoded(node_message{std::move(response.known)}));
@@ -357,7 +349,9 @@ node_actors_ports real_node::actor_ports() {
   ports.make_reader = [this](const state_store& store) {
     return make_state_reader(store, options_.reader_threads);
   };
-  ports.make_search_worker = [](const state_store& store) { return make_state_reader(store, 1); };
+  ports.make_search_worker = [this](const state_store& store) {
+    return make_state_reader(store, options_.search_threads);
+  };
   ports.api_durations = ports_.api_durations;
   ports.known = known_;
   ports.save_roster = [this](const roster& known) { on_roster(known); };

@@ -5,6 +5,7 @@
 #include <caf/send.hpp>
 #include <utility>
 
+#include "actors/runtime/actor_scheduler.hpp"
 #include "base/message_pack.hpp"
 #include "cluster/node/controller_actor.hpp"
 #include "cluster/node/joining.hpp"
@@ -114,6 +115,7 @@ void node_actors::tick_unless_busy() {
 }
 
 void node_actors::tick() {
+  const deferred_wakeup together;
   caf::anon_send(context_.peer_router, peer_router_tick{});
   caf::anon_send(context_.controller, controller_tick{});
   context_.search_index->wake();

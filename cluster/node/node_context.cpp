@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/ports/erasure.hpp"
+#include "actors/runtime/actor_scheduler.hpp"
 #include "actors/runtime/host/slot_ownership.hpp"
 #include "base/bug.hpp"
 #include "cluster/node/leader_directory.hpp"
@@ -96,11 +97,13 @@ void node_context::start_storage_workers() {
                           .settings = host.settings},
       limits.pending_requests_max);
   writer = ports.make_writer(*ports.log, [this](std::vector<durable_append_notice> appends) {
+    const deferred_wakeup together;
     for (const auto& append : appends)
       if (append.ready != 0) caf::anon_send(partitions[append.group], append);
   });
   state_applier = ports.make_applier(*ports.state, options.sync_every_bytes,
                                      [this](std::vector<applied_notice> notices) {
+                                       const deferred_wakeup together;
                                        for (const auto& notice : notices)
                                          caf::anon_send(partitions[notice.partition], notice);
                                        search_index->wake();
@@ -120,6 +123,7 @@ void node_context::publish_view(const roster& known, const std::set<node_number>
                           .started_at = started_at,
                           .connected = {},
                           .restore = known.restore};
+  if (known.automatic_partitions) view.market.automatic_partitions = *known.automatic_partitions;
   for (const auto& other : peers_of(known, options.self))
     view.connected[other.name] = connected.contains(other.node);
   std::atomic_store(&view_, std::make_shared<const local_cluster_view>(std::move(view)));

@@ -52,7 +52,7 @@ struct node_actors_ports {
   std::function<std::unique_ptr<log_writer>(log_store&, durable_callback)> make_writer;
   std::function<std::unique_ptr<applier>(state_store&, std::size_t, applied_callback)> make_applier;
   std::function<std::unique_ptr<state_reader>(const state_store&)> make_reader;
-  /// Makes the single thread of the search index. It may be empty if `make_reader` has only one.
+  /// Makes the threads of the search index. If it is empty, the index uses those of `make_reader`.
   std::function<std::unique_ptr<state_reader>(const state_store&)> make_search_worker;
   roster known;  ///< the nodes of the cluster, as stored by `save_roster`
   /// Called on an actor's thread with each new list of nodes; must not block.
