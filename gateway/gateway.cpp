@@ -55,6 +55,7 @@ class push_broadcaster final : public push_sink {
 
  private:
   void recheck_on_all_loops(const user_id& user) {
+    shared_.access_changes.note_change(user);
     for (const auto& loop : shared_.loops)
       boost::asio::post(loop->executor,
                         [state = loop.get(), user] { recheck_account(*state, user); });

@@ -48,7 +48,7 @@ result<session_claims> read_token_or_key(const gateway_services& shared, std::st
 bool is_confirmed_within(const loop_state& loop, const cached_session& session,
                          std::int64_t age_ms) {
   return !session.rights.support &&
-         session.changes_seen == loop.sessions.count_changes(session.claims.user) &&
+         session.changes_seen == loop.shared.access_changes.count_changes(session.claims.user) &&
          loop.shared.ports.clock.monotonic_us() - session.checked_us < 1'000 * age_ms;
 }
 
@@ -87,7 +87,7 @@ task<result<cached_session>> check_session(loop_state& loop, session_claims clai
                                            steady_instant deadline) {
   cached_session out{.claims = claims,
                      .checked_us = loop.shared.ports.clock.monotonic_us(),
-                     .changes_seen = loop.sessions.count_changes(claims.user)};
+                     .changes_seen = loop.shared.access_changes.count_changes(claims.user)};
   CO_TRY(found, co_await query_session(loop, claims, deadline));
   if (const auto& support = found.rights.support) {
     session_claims own;

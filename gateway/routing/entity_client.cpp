@@ -3,8 +3,20 @@
 #include <boost/asio/post.hpp>
 #include <utility>
 
+#include "actors/runtime/actor_scheduler.hpp"
+
 namespace resalehub {
 namespace {
+
+/// Removes the entry of a ticket from the map.
+template <class Map>
+std::optional<typename Map::mapped_type> take_pending(Map& pending, std::uint64_t ticket) {
+  const auto found = pending.find(ticket);
+  if (found == pending.end()) return std::nullopt;
+  auto taken = std::move(found->second);
+  pending.erase(found);
+  return taken;
+}
 
 using awaitable_token = boost::asio::use_awaitable_t<loop_executor>;
 
@@ -33,6 +45,7 @@ void entity_client::start_requests(std::span<request_envelope> requests,
 }
 
 void entity_client::flush() {
+  const deferred_wakeup together;
   for (auto& request : unsent_) {
     request.sink = shared_from_this();
     if (tracer_ != nullptr) tracer_->trace_call(request);
@@ -90,9 +103,9 @@ task<std::vector<result<std::vector<listed_row>>>> entity_client::scan_all(
 void entity_client::deliver(std::vector<response_envelope> batch) {
   boost::asio::post(loop_, [self = shared_from_this(), batch = std::move(batch)]() mutable {
     for (auto& one : batch) {
-      auto node = self->pending_requests_.extract(one.ticket);
-      if (node.empty()) continue;
-      auto& [group, response] = node.mapped();
+      auto pending = take_pending(self->pending_requests_, one.ticket);
+      if (!pending) continue;
+      auto& [group, response] = *pending;
       *response = std::move(one.outcome);
       // Resume the coroutine directly: posting a task for each one would cost more.
       if (--group->missing == 0) std::exchange(group, nullptr)->resume();
@@ -102,11 +115,11 @@ void entity_client::deliver(std::vector<response_envelope> batch) {
 
 void entity_client::deliver_scan(scan_response response) {
   boost::asio::post(loop_, [self = shared_from_this(), response = std::move(response)]() mutable {
-    auto node = self->pending_scans_.extract(response.ticket);
-    if (node.empty()) return;
-    if (auto* age = node.mapped().age) *age = std::max(*age, response.age);
-    *node.mapped().rows = std::move(response.outcome);
-    if (auto& group = *node.mapped().group; --group.missing == 0) group.resume();
+    const auto pending = take_pending(self->pending_scans_, response.ticket);
+    if (!pending) return;
+    if (auto* age = pending->age) *age = std::max(*age, response.age);
+    *pending->rows = std::move(response.outcome);
+    if (--pending->group->missing == 0) pending->group->resume();
   });
 }
 

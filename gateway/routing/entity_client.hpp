@@ -6,10 +6,10 @@
 #include <cstdint>
 #include <memory>
 #include <span>
-#include <unordered_map>
 #include <vector>
 
 #include <boost/asio/use_awaitable.hpp>
+#include <boost/unordered/unordered_flat_map.hpp>
 
 #include "actors/runtime/request.hpp"
 #include "gateway/routing/request_tracer.hpp"
@@ -73,9 +73,9 @@ class entity_client final : public response_sink,
   std::uint64_t last_ticket_ = 0;
   std::vector<request_envelope> unsent_;  ///< the requests that `flush` sends next
   /// The requests that await a response, by their ticket number.
-  std::unordered_map<std::uint64_t, pending_request> pending_requests_;
+  boost::unordered_flat_map<std::uint64_t, pending_request> pending_requests_;
   /// The index scans that await a response, by their ticket number.
-  std::unordered_map<std::uint64_t, pending_scan> pending_scans_;
+  boost::unordered_flat_map<std::uint64_t, pending_scan> pending_scans_;
 };
 
 }  // namespace resalehub

@@ -90,10 +90,13 @@ class typed_document final : public json_document {
 };
 
 /// It avoids std::make_shared, which compiles a control block for each type.
-template <class T>
-document_ptr to_document(T value) {
-  if constexpr (std::is_same_v<T, document_ptr>) return value;
-  else return document_ptr{static_cast<json_document*>(new typed_document<T>{std::move(value)})};
+template <class Value, class T = std::remove_cvref_t<Value>>
+document_ptr to_document(Value&& value) {
+  if constexpr (std::is_same_v<T, document_ptr>) return std::forward<Value>(value);
+  else if constexpr (!std::is_same_v<Value, T>) return to_document(T(value));
+  else
+    return document_ptr{
+        static_cast<json_document*>(new typed_document<T>{std::forward<Value>(value)})};
 }
 
 }  // namespace resalehub

@@ -1,7 +1,7 @@
 #pragma once
 /// The gateway's state: `gateway_services` is shared by all loops and does not change after start,
 /// except for members that say otherwise; each loop has a `loop_state` of its own, which only that
-/// loop touches. What must be counted exactly for the whole node is counted on the first loop.
+/// loop touches. Limits and sign-outs are shared, so the number of loops does not change them.
 
 #include <functional>
 #include <memory>
@@ -81,6 +81,10 @@ struct gateway_services {
   std::shared_ptr<missed_search_counter> missed_searches = {};
   std::shared_ptr<books_metrics> books = {};
   std::vector<std::unique_ptr<loop_state>> loops{};
+  // Any thread may change these two.
+  rate_limiter limits{options.rates,
+                      static_cast<std::size_t>(*options.set->limits_callers_tracked)};
+  access_change_counts access_changes{};
 
   loop_state& first_loop() const { return *loops.front(); }
   loop_state& loop_of(const loop_executor& executor) const;
@@ -100,7 +104,6 @@ struct loop_state {
   loop_executor executor;
   std::shared_ptr<entity_client> entities;
   session_cache sessions;
-  rate_limiter limits;
   live_channels channels;
   name_cache names;
   moderation_rules_copy moderation_rules;
@@ -108,18 +111,15 @@ struct loop_state {
   bool catch_up_again = false;  ///< run catch_up_channels() again when it has finished
 };
 
-/// Takes one permit from a bucket of this class; `bucket` is a user id or an address. Sign-ups,
-/// logins, chat messages and new rooms are counted on the first loop, so that a client cannot
-/// multiply its limit by opening connections to several loops; all other classes are counted on the
-/// request's own loop.
-task<rate_limit_result> take_rate_limit_permit(loop_state& loop, rate_class which,
-                                               std::string_view bucket);
+/// Takes one permit from the node's bucket of this class; `bucket` is a user id or an address.
+rate_limit_result take_rate_limit_permit(const loop_state& loop, rate_class which,
+                                         std::string_view bucket);
 
 /// Returns the problem (status 429) for a refused permit, with the time to wait.
 problem rate_limited_problem(const rate_limit_result& limit);
 
-/// Drops a session's cached tokens and closes its live connections on every loop. Call from any
-/// loop.
+/// Outdates a session's cached tokens at once, and then closes its live connections on every loop.
+/// Call from any loop.
 void end_session_on_all_loops(gateway_services& shared, const user_id& user, std::uint64_t session);
 
 }  // namespace resalehub

@@ -45,8 +45,10 @@ void name_cache::insert(const user_id& user, rated_name name, instant now) {
 
 std::vector<user_id> fill_in_cached_names(loop_state& loop, document_reader& found) {
   std::vector<user_id> missing;
+  if (found.people.empty() && found.sellers.empty()) return missing;
+  const auto now = loop.shared.now();
   set_names(found, [&](const user_id& id) {
-    const auto* name = loop.names.find(id, loop.shared.now());
+    const auto* name = loop.names.find(id, now);
     if (name == nullptr && std::find(missing.begin(), missing.end(), id) == missing.end())
       missing.push_back(id);
     return name;

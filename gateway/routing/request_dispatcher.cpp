@@ -21,6 +21,7 @@ namespace {
 /// name that a person has chosen.
 std::string redact_path(std::string_view path, std::string_view route) {
   std::string redacted;
+  redacted.reserve(path.size() + 1);
   while (!path.empty()) {
     const auto segment = path.substr(0, path.find('/', 1));
     const bool is_kept =
@@ -62,7 +63,7 @@ task<std::optional<problem>> check_access(request_context& context) {
       co_return std::nullopt;
     // A forged token costs the server a signature check, so limit refused tokens per address.
     const auto bucket = client_limit_key(context.request);
-    const auto limit = co_await take_rate_limit_permit(context.loop, rate_class::read, bucket);
+    const auto limit = take_rate_limit_permit(context.loop, rate_class::read, bucket);
     co_return limit.allowed ? std::move(caller).problem() : rate_limited_problem(limit);
   }
   if (auto& session = *caller) {
@@ -262,7 +263,7 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
     auto* age = context.age ? &context.age : nullptr;
     const auto unnamed_people = fill_in_cached_names(loop, reader);
     if (!unnamed_people.empty()) co_await fill_in_missing_names(loop, unnamed_people, reader, age);
-    response.body.reserve(1024);
+    response.body.reserve(2048);  // a listing fits
     document->write_to(response.body);
   }
   compress_response(request, response);
@@ -284,7 +285,7 @@ task<std::optional<http_response>> request_dispatcher::try_serve_web_page(
   if (pages_ == nullptr || !is_read) co_return std::nullopt;
   auto& loop = shared_.loop_of(co_await boost::asio::this_coro::executor);
   const auto bucket = client_limit_key(request);
-  const auto limit = co_await take_rate_limit_permit(loop, rate_class::read, bucket);
+  const auto limit = take_rate_limit_permit(loop, rate_class::read, bucket);
   if (!limit.allowed) co_return to_response(rate_limited_problem(limit), request);
   co_return co_await pages_(loop, request);
 }
@@ -313,13 +314,11 @@ result<matched_route> request_dispatcher::find_route(const http_request& request
 task<std::optional<problem>> request_dispatcher::check_request(request_context& context,
                                                                rate_limit_result& limit) {
   if (auto refusal = co_await check_access(context)) co_return refusal;
-  // Do not move the conditional expression into co_await, because g++ 12 would evaluate both
-  // branches: see handler_result.
   // Guests are limited by address, because anybody can get further guest tokens.
   const auto bucket = context.caller && !context.caller->is_guest()
                           ? to_text(context.caller->user)
                           : client_limit_key(context.request);
-  limit = co_await take_rate_limit_permit(context.loop, context.row.effective_rate_class(), bucket);
+  limit = take_rate_limit_permit(context.loop, context.row.effective_rate_class(), bucket);
   if (!limit.allowed) co_return rate_limited_problem(limit);
   if (auto refusal = check_rights(context.row, context.rights)) co_return refusal;
   if (auto refusal = check_headers_and_parameters(context)) co_return refusal;
@@ -331,8 +330,8 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
 /// Checks the token that the admin listener requires for all its routes if the option `admin.token`
 /// is set. Without a token, web pages in an operator's browser must be kept out instead.
 std::optional<problem> request_dispatcher::check_admin_token(const http_request& request) const {
-  const auto& token = *shared_.options.set->admin_token;
   if (listener_ != listener::admin) return std::nullopt;
+  const auto& token = *shared_.options.set->admin_token;
   if (token.empty()) {
     if (!is_from_foreign_page(request)) return std::nullopt;
     return problem{

@@ -32,6 +32,7 @@ class route_matcher {
  private:
   struct split_route {
     const route* row;
+    std::string_view resource;  ///< one of `parts`, which is compared first; empty: a parameter
     std::vector<std::string_view> parts;
   };
   std::vector<std::vector<split_route>> routes_by_size_;  ///< by the number of parts

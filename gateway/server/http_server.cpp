@@ -167,10 +167,8 @@ http_server::http_server(http_server_parts parts)
     : loops_(parts.loops),
       context_(std::make_shared<http_server_context>(parts.application, parts.clock, parts.entropy,
                                                      std::move(parts.limits))) {
-  for (std::size_t i = 0; i < loops_.size(); ++i) {
+  for (std::size_t i = 0; i < loops_.size(); ++i)
     session_loops_.push_back(std::make_shared<session_loop>(context_, loops_.executor(i)));
-    session_loops_.back()->start();
-  }
   acceptor_ = std::make_shared<connection_acceptor>(loops_, session_loops_, std::move(parts.tls));
 }
 

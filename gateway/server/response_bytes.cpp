@@ -10,6 +10,8 @@
 namespace resalehub {
 namespace {
 
+using namespace std::string_view_literals;  // appending them needs no strlen
+
 std::string_view reason_phrase_of(int status) {
   switch (status) {
     case 200: return "OK";
@@ -71,44 +73,44 @@ void append_without_controls(std::string& out, std::string_view text) {
 void append_response(std::string& out, const http_response& response,
                      const response_context& context) {
   bool no_content = response.status == 204 || response.status == 304;
-  out += "HTTP/1.1 ";
+  out += "HTTP/1.1 "sv;
   append_number(out, static_cast<std::size_t>(response.status));
   out += ' ';
   out += reason_phrase_of(response.status);
-  out += "\r\nDate: ";
+  out += "\r\nDate: "sv;
   out += context.date;
   if (!no_content) {
     if (!response.content_type.empty()) {
-      out += "\r\nContent-Type: ";
+      out += "\r\nContent-Type: "sv;
       append_without_controls(out, response.content_type);
     }
     if (!response.stream) {
-      out += "\r\nContent-Length: ";
+      out += "\r\nContent-Length: "sv;
       append_number(out, response.body.size());
     } else if (context.is_chunked) {
-      out += "\r\nTransfer-Encoding: chunked";
+      out += "\r\nTransfer-Encoding: chunked"sv;
     }
   }
-  out += "\r\nRequest-Id: ";
+  out += "\r\nRequest-Id: "sv;
   out += context.request_id;
   bool has_cache_control = false, has_www_authenticate = false;
   for (const auto& [name, value] : response.fields) {
     has_cache_control |= equal_ignoring_case(name, "cache-control");
     has_www_authenticate |= equal_ignoring_case(name, "www-authenticate");
-    out += "\r\n";
+    out += "\r\n"sv;
     append_without_controls(out, name);
-    out += ": ";
+    out += ": "sv;
     append_without_controls(out, value);
   }
-  if (!has_cache_control) out += "\r\nCache-Control: no-store";
-  if (response.status == 401 && !has_www_authenticate) out += "\r\nWWW-Authenticate: Bearer";
-  out += "\r\nX-Content-Type-Options: nosniff";
+  if (!has_cache_control) out += "\r\nCache-Control: no-store"sv;
+  if (response.status == 401 && !has_www_authenticate) out += "\r\nWWW-Authenticate: Bearer"sv;
+  out += "\r\nX-Content-Type-Options: nosniff"sv;
   switch (context.connection) {
     case connection_header::none: break;
-    case connection_header::keep_alive: out += "\r\nConnection: keep-alive"; break;
-    case connection_header::close: out += "\r\nConnection: close"; break;
+    case connection_header::keep_alive: out += "\r\nConnection: keep-alive"sv; break;
+    case connection_header::close: out += "\r\nConnection: close"sv; break;
   }
-  out += "\r\n\r\n";
+  out += "\r\n\r\n"sv;
   if (!no_content && context.method != http_method::head) out += response.body;
 }
 

@@ -27,7 +27,10 @@ session_loop::session_loop(std::shared_ptr<http_server_context> context, loop_ex
   for (auto& word : id_seed_) word = context_->entropy.next();
 }
 
-void session_loop::start() { schedule_timeout_check(); }
+void session_loop::add_session(server_session& session) {
+  sessions_.push_back(session);
+  if (!is_check_scheduled_) schedule_timeout_check(timeout_check_interval);
+}
 
 std::string_view session_loop::date_header() {
   auto now = context_->clock.now();
@@ -65,8 +68,9 @@ void session_loop::return_workspace(std::unique_ptr<request_workspace> work) {
 
 // -- timeouts and shutdown ---
 
-void session_loop::schedule_timeout_check() {
-  timer_.expires_after(timeout_check_interval);
+void session_loop::schedule_timeout_check(milliseconds after) {
+  is_check_scheduled_ = true;
+  timer_.expires_after(after);
   timer_.async_wait([weak = weak_from_this()](boost::system::error_code error) {
     if (auto self = weak.lock(); self && !error) self->check_timeouts();
   });
@@ -83,7 +87,8 @@ void session_loop::check_timeouts() {
   // application. That may take long, so do not wait for it.
   if (stopping_ && (sessions_.empty() || std::exchange(closed_sessions_, closing)))
     return finish_stop();
-  schedule_timeout_check();
+  if (sessions_.empty()) is_check_scheduled_ = false;
+  else schedule_timeout_check(timeout_check_interval);
 }
 
 void session_loop::stop(milliseconds within, std::function<void()> drained) {
@@ -92,10 +97,7 @@ void session_loop::stop(milliseconds within, std::function<void()> drained) {
   close_deadline_us_ = now_us() + within.count() * 1000;
   for (auto at = sessions_.begin(); at != sessions_.end();) (at++)->drain();
   // Drained sessions leave the list when their coroutines end, most of them within milliseconds.
-  timer_.expires_after(milliseconds{5});
-  timer_.async_wait([weak = weak_from_this()](boost::system::error_code error) {
-    if (auto self = weak.lock(); self && !error) self->check_timeouts();
-  });
+  schedule_timeout_check(milliseconds{5});
 }
 
 void session_loop::finish_stop() {

@@ -70,14 +70,13 @@ class session_loop : public std::enable_shared_from_this<session_loop> {
  public:
   session_loop(std::shared_ptr<http_server_context> context, loop_executor executor);
 
-  /// Starts the regular timeout checks. Call it before the first session is added.
-  void start();
   /// Drains all sessions and closes those that are left after `within`. Then calls `drained` on
   /// this loop.
   void stop(milliseconds within, std::function<void()> drained);
   bool stopping() const { return stopping_; }
 
-  void add_session(server_session& session) { sessions_.push_back(session); }
+  /// Timeouts are checked only while the loop has sessions, so an unused loop never wakes.
+  void add_session(server_session& session);
   std::unique_ptr<request_workspace> borrow_workspace();
   void return_workspace(std::unique_ptr<request_workspace> work);
 
@@ -94,7 +93,7 @@ class session_loop : public std::enable_shared_from_this<session_loop> {
   using session_list =
       boost::intrusive::list<server_session, boost::intrusive::constant_time_size<false>>;
 
-  void schedule_timeout_check();
+  void schedule_timeout_check(milliseconds after);
   void check_timeouts();
   void finish_stop();
 
@@ -109,6 +108,7 @@ class session_loop : public std::enable_shared_from_this<session_loop> {
   std::int64_t date_second_ = -1;
   std::array<std::uint64_t, 2> id_seed_{};
   std::uint64_t ids_given_ = 0;
+  bool is_check_scheduled_ = false;
   bool stopping_ = false;
   bool closed_sessions_ = false;  ///< the last timeout check has closed the remaining sessions
   std::int64_t close_deadline_us_ = 0;

@@ -81,7 +81,7 @@ class picture_downloader final : public external_port {
       co_return unusable_address("the import has ended");
     // The job waits for permits of its own, so that the seller can still upload by hand.
     const auto bucket = "import of " + to_text(wanted.owner);
-    const auto permit = co_await take_rate_limit_permit(loop_, rate_class::upload, bucket);
+    const auto permit = take_rate_limit_permit(loop_, rate_class::upload, bucket);
     if (!permit.allowed) co_return rate_limited_problem(permit);
     CO_TRY(bytes, co_await download(wanted.url));
     CO_TRY(stored, co_await store_picture(loop_, wanted.owner, bytes));
