@@ -18,6 +18,7 @@
 #include "app/doctor_providers.hpp"
 #include "app/start_checks.hpp"
 #include "cluster/network/reloadable_tls_context.hpp"
+#include "config/cores.hpp"
 #include "gateway/server/http_server_settings.hpp"
 #include "storage/data_directory.hpp"
 
@@ -126,6 +127,17 @@ void diagnose_limits(const options& set, diagnosis& out) {
       "Lower entities.memory_bytes and storage.state_cache_bytes to half of it.");
 }
 
+void diagnose_threads(const options& set, diagnosis& out) {
+  const auto threads = thread_counts_of(set);
+  out.recommend(std::max({threads.workers, threads.loops, threads.search_threads}) <= threads.cores,
+                "cores: " + std::to_string(threads.cores) + " (" + set.node_cores.source() +
+                    "); cluster.workers " + std::to_string(threads.workers) + ", http.threads " +
+                    std::to_string(threads.loops) + ", search.threads " +
+                    std::to_string(threads.search_threads),
+                "More threads of one kind than cores only wait for each other. Remove the option, "
+                "so that it follows the cores.");
+}
+
 void diagnose_certificate(const tls_files& files, diagnosis& out) {
   if (files.empty()) return;
   const auto subject = "certificate " + files.certificate;
@@ -192,6 +204,7 @@ int run_doctor(const command_line& line, const options& set, clock_port& clock,
   diagnose_disk(set, clock, out);
   diagnose_encryption(set, entropy, out);
   diagnose_limits(set, out);
+  diagnose_threads(set, out);
   timex time_status{};
   out.recommend(::adjtimex(&time_status) != TIME_ERROR, "synchronisation of the clock",
                 "Run an NTP client: tokens, codes and reservations expire by this clock.");

@@ -26,6 +26,7 @@
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "cluster/node/ticker.hpp"
+#include "config/cores.hpp"
 #include "gateway/api/market/setup_link.hpp"
 #include "gateway/api/operations/node_monitor.hpp"
 #include "gateway/gateway.hpp"
@@ -249,7 +250,7 @@ void server::claim_picture_bucket(const std::string& market) {
 /// Creates the gateway (routes, sign-in and live channel) and its event loops, which do not run
 /// yet.
 void server::start_gateway(const secret_key& key) {
-  loops_ = std::make_unique<loop_group>(static_cast<std::size_t>(*options_.http_threads));
+  loops_ = std::make_unique<loop_group>(static_cast<std::size_t>(thread_counts_of(options_).loops));
   std::vector<loop_executor> executors;
   for (std::size_t i = 0; i < loops_->size(); ++i) executors.push_back(loops_->executor(i));
   const gateway_ports ports{.entities = node_->entities(),
@@ -350,6 +351,16 @@ int print_start_failure(const problem& why) {
   return print_error(why.detail, is_refusal ? exit_usage_error : exit_refused);
 }
 
+void log_threads(const options& set) {
+  const auto threads = thread_counts_of(set);
+  log_event(log_level::info, "threads_chosen",
+            {{"cores", threads.cores},
+             {"cores_source", set.node_cores.source()},
+             {"workers", threads.workers},
+             {"http_threads", threads.loops},
+             {"search_threads", threads.search_threads}});
+}
+
 int print_faults(const std::vector<std::string>& faults) {
   if (faults.size() == 1) return print_error(faults.front());
   auto text = "the configuration has " + std::to_string(faults.size()) + " faults:";
@@ -373,6 +384,7 @@ int serve(const options& set, stop_signals& signals) {
     if (const auto recorded = record_payment_mode(set, entropy); !recorded)
       return print_start_failure(recorded.problem());
 
+  log_threads(set);
   node_removal_handler removal;
   auto running = std::make_unique<server>(set, signals, removal);
   if (const auto started = running->start(); !started)
