@@ -19,6 +19,7 @@ target_link_libraries(resalehub_entity PUBLIC resalehub_base)
 
 # How entities run: CAF, the log, deliveries, timers.
 add_library(resalehub_runtime STATIC
+  runtime/actor_scheduler.cpp
   runtime/feed/audit_log.cpp
   runtime/feed/event_scan.cpp
   runtime/feed/partition_feed.cpp
@@ -32,6 +33,7 @@ add_library(resalehub_runtime STATIC
   runtime/host/erasure_queue.cpp
   runtime/host/idempotency_days.cpp
   runtime/host/idempotency_expiry.cpp
+  runtime/host/open_histories.cpp
   runtime/host/outbox.cpp
   runtime/host/request_table.cpp
   runtime/host/retention_step.cpp

@@ -57,7 +57,8 @@ void write_map(std::string& out, const T& value) {
     out += ':';
     write(out, one);
   }
-  out += value.empty() ? "{}" : "}";
+  if (value.empty()) out += '{';
+  out += '}';
 }
 
 template <class T>
@@ -67,13 +68,14 @@ void write_sequence(std::string& out, const T& value) {
     out += std::exchange(before, ',');
     write(out, one);
   }
-  out += value.empty() ? "[]" : "]";
+  if (value.empty()) out += '[';
+  out += ']';
 }
 
 template <class T>
 void write(std::string& out, const T& value) {
   if constexpr (std::is_same_v<T, bool>) {
-    out += value ? "true" : "false";
+    out += value ? std::string_view{"true"} : std::string_view{"false"};  // no strlen
   } else if constexpr (is_personal<T>) {
     write(out, value.unmarked());
   } else if constexpr (std::is_same_v<T, code>) {
@@ -96,7 +98,7 @@ void write(std::string& out, const T& value) {
     write(out, value.value);
   } else if constexpr (is_optional<T>) {
     if (value) write(out, *value);
-    else out += "null";
+    else out += std::string_view{"null"};
   } else if constexpr (is_sequence<T>) {
     write_sequence(out, value);
   } else if constexpr (is_map<T>) {

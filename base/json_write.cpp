@@ -118,7 +118,8 @@ void write_members(std::string& out, const void* object, std::span<const member_
     out.back() = ':';
     members[n].write(out, members[n].place.in(object));
   }
-  out += before == '{' ? "{}" : "}";
+  if (before == '{') out += '{';
+  out += '}';
 }
 
 }  // namespace resalehub::json_text

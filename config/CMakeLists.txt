@@ -1,4 +1,5 @@
 add_library(resalehub_config STATIC
+  cores.cpp
   explain.cpp
   load.cpp
   metric.cpp

@@ -1,13 +1,15 @@
 #pragma once
 /// Limits how many requests of a class a client may send within a time, with one token bucket per
 /// class and client. The number of buckets is bounded; the least recently used ones are dropped.
-/// Used on one event loop.
+/// Any thread may use a limiter.
 
 #include <array>
 #include <cstdint>
+#include <mutex>
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <vector>
 
 namespace resalehub {
 
@@ -52,18 +54,23 @@ class rate_limiter {
                                      std::int64_t now_us);
   /// Takes one permit of a rule that belongs to no class. `key` names both rule and client.
   rate_limit_result take_by_rule(const rate_rule& rule, std::string key, std::int64_t now_us);
-  std::size_t size() const { return young_.size() + old_.size(); }
+  std::size_t size();
 
  private:
   /// A bucket is stored as the time when it will be full again, in microseconds (generic cell rate
   /// algorithm). The number of permits left follows from it.
   using buckets = std::unordered_map<std::string, std::int64_t>;
-  std::int64_t& find_or_add_bucket(std::string key);
+  /// Each has some of the keys, so that threads rarely wait for each other.
+  struct shard {
+    std::mutex mutex;
+    buckets young;
+    buckets old;  ///< The less recently used buckets. When `young` is full, it replaces them.
+  };
+  std::int64_t& find_or_add_bucket(shard& within, std::string key) const;
 
   rate_rules rules_;
+  std::vector<shard> shards_;
   std::size_t generation_max_;
-  buckets young_;
-  buckets old_;  ///< The less recently used buckets. When `young_` is full, it replaces them.
 };
 
 /// Return the values of the headers RateLimit-Policy and RateLimit

@@ -4,6 +4,7 @@
 /// their number is bounded, and the least recently used ones are dropped.
 
 #include <array>
+#include <atomic>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -17,8 +18,22 @@ namespace resalehub {
 struct cached_session {
   session_claims claims;
   std::int64_t checked_us;         ///< when the check began by which the user entity confirmed it
-  std::uint32_t changes_seen = 0;  ///< `session_cache::count_changes` at that time
+  std::uint32_t changes_seen = 0;  ///< `count_changes` at that time
   access_rights rights = {};
+};
+
+/// Counts the changes of sessions and rights for all loops, so that each loop sees a sign-out with
+/// its next request. Any thread.
+class access_change_counts {
+ public:
+  /// Outdates all checks of the user's sessions, also those that are still running.
+  void note_change(const user_id& user) { ++changes_[user.slot]; }
+  std::uint32_t count_changes(const user_id& user) const { return changes_[user.slot]; }
+
+ private:
+  using counters = std::vector<std::atomic<std::uint32_t>>;
+  /// Users of one slot share a counter, which costs them only a needless check.
+  counters changes_ = counters(slots_max);
 };
 
 class session_cache {
@@ -30,9 +45,6 @@ class session_cache {
   cached_session* find(std::string_view token, instant now);
   cached_session& insert(std::string_view token, cached_session session);
   void remove(std::string_view token);
-  /// Outdates all checks of the user's sessions, also those that are still running.
-  void note_change(const user_id& user) { ++changes_[user.slot]; }
-  std::uint32_t count_changes(const user_id& user) const { return changes_[user.slot]; }
   std::size_t size() const { return young_.size() + old_.size(); }
 
  private:
@@ -45,8 +57,6 @@ class session_cache {
 
   std::array<std::uint8_t, 16> hash_key_;
   std::size_t generation_max_;
-  /// Users of one slot share a counter, which costs them only a needless check.
-  std::vector<std::uint32_t> changes_ = std::vector<std::uint32_t>(slots_max);
   generation young_;
   generation old_;  ///< The less recently used sessions. When `young_` is full, it replaces them.
 };

@@ -95,7 +95,7 @@ handler_result login(request_context& context, const login_body& body) {
   if (!account->is_known_device) {
     // The prefix '=' keeps rate limit keys of e-mail addresses apart from those of IP addresses.
     const auto bucket = "=" + (email ? *email : body.email.value);
-    const auto limit = co_await take_rate_limit_permit(context.loop, rate_class::login, bucket);
+    const auto limit = take_rate_limit_permit(context.loop, rate_class::login, bucket);
     if (!limit.allowed) co_return rate_limited_problem(limit);
   }
   CO_TRY(matches, co_await passwords.matches(body.password.value, account->password_hash));

@@ -43,8 +43,8 @@ task<result<room::subject>> room_subject_for_listing(request_context& context,
   if (existing.problem().code != code::not_found) co_return std::move(existing).problem();
   CO_TRY(quote, co_await fetch_quote_to_contact_seller(context, listing));
   subject.seller = quote.seller_id;
-  const auto limit = co_await take_rate_limit_permit(context.loop, rate_class::room_opening,
-                                                     to_text(context.user()));
+  const auto limit =
+      take_rate_limit_permit(context.loop, rate_class::room_opening, to_text(context.user()));
   if (!limit.allowed) co_return rate_limited_problem(limit);
   co_return subject;
 }

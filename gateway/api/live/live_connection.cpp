@@ -252,8 +252,7 @@ task<live_connection::refusal> live_connection::handle_chat_send(const live_enve
   const auto channel = message.channel();
   const auto room = room_of_channel(channel);
   if (!room) co_return unknown_channel_problem();
-  const auto limit =
-      co_await take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
+  const auto limit = take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
   if (!limit.allowed) co_return rate_limited_problem(limit);
   const auto images = picture::as_list(post.image);
   if (auto why = co_await check_own_pictures(loop_, claims_.user, images)) co_return why;
@@ -291,8 +290,7 @@ task<live_connection::refusal> live_connection::handle_chat_change(const live_en
   const auto channel = message.channel();
   const auto room = room_of_channel(channel);
   if (!room) co_return unknown_channel_problem();
-  const auto limit =
-      co_await take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
+  const auto limit = take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
   if (!limit.allowed) co_return rate_limited_problem(limit);
   room::change_message change{.id = data.message_id, .text = {}, .version = data.version};
   if (data.text) {
@@ -641,7 +639,7 @@ void live_connection::send_error(std::string_view ref, std::string_view channel,
 
 bool live_connection::enforce_rate_limit(std::string_view text) {
   const auto now_us = loop_.shared.ports.clock.monotonic_us();
-  const auto limit = loop_.limits.take_from_bucket(rate_class::live, name_, now_us);
+  const auto limit = loop_.shared.limits.take_from_bucket(rate_class::live, name_, now_us);
   if (limit.allowed) return true;
   send_error(id_of_invalid_message(text), {}, rate_limited_problem(limit));
   if (now_us - rate_error_us_ > rate_errors_reset_us) rate_errors_ = 0;

@@ -64,7 +64,6 @@ task<void> recheck_live_sessions(loop_state& loop,
 }
 
 void recheck_account(loop_state& loop, const user_id& user) {
-  loop.sessions.note_change(user);
   if (auto own = loop.channels.connections_of(user); !own.empty())
     boost::asio::co_spawn(loop.executor, recheck_live_sessions(loop, std::move(own)),
                           boost::asio::detached);

@@ -11,7 +11,7 @@ namespace resalehub {
 task<void> recheck_live_sessions(loop_state& loop,
                                  std::vector<live_channels::subscriber> connections);
 
-/// Call when the access of an account has changed: checks its tokens and connections again.
+/// Call when the access of an account has changed: checks its connections again.
 void recheck_account(loop_state& loop, const user_id& user);
 
 /// Call when pushes may have been lost: compares the position of each subscription with its chat

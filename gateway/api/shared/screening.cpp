@@ -26,7 +26,8 @@ moderation::screening apply_moderation_rules(loop_state& loop, const entity_id& 
     if (author.is_none() || !rule.details.per_hour) return false;
     const rate_rule speed{.permits = rule.details.per_hour->value, .window_s = 3600};
     const auto now_us = loop.shared.ports.clock.monotonic_us();
-    return !loop.limits.take_by_rule(speed, to_text(rule.id) + to_text(author), now_us).allowed;
+    return !loop.shared.limits.take_by_rule(speed, to_text(rule.id) + to_text(author), now_us)
+                .allowed;
   });
 }
 

@@ -1,6 +1,8 @@
 #include "gateway/auth/rate_limiter.hpp"
 
+#include <atomic>
 #include <catch2/catch.hpp>
+#include <thread>
 
 using namespace resalehub;
 
@@ -49,4 +51,19 @@ TEST_CASE("the response headers contain the policy and the remaining requests") 
   CHECK(rate_limit_policy_header(rate_class::login, rule) == "\"login\";q=5;w=60");
   CHECK(rate_limit_header(rate_class::login, {.rule = rule, .remaining = 3, .reset_s = 24}) ==
         "\"login\";r=3;t=24");
+}
+
+TEST_CASE("threads that share a limiter get the permits of a client only once") {
+  rate_limiter limits{five_logins(), 100'000};
+  std::atomic<int> allowed = 0;
+  std::vector<std::jthread> threads;
+  for (int n = 0; n < 4; ++n)
+    threads.emplace_back([&] {
+      for (int i = 0; i < 3000; ++i)
+        if (limits.take_from_bucket(rate_class::login, std::to_string(i % 1000), 0).allowed)
+          ++allowed;
+    });
+  threads.clear();
+  CHECK(allowed == 5 * 1000);
+  CHECK(limits.size() == 1000);
 }
