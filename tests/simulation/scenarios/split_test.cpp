@@ -4,6 +4,7 @@
 
 #include "actors/entity/typed_entity.hpp"
 #include "actors/runtime/host/slot_ownership.hpp"
+#include "actors/runtime/stored_entity.hpp"
 #include "tests/simulation/kit/test_cluster.hpp"
 #include "tests/simulation/workloads/account_entity.hpp"
 
@@ -100,8 +101,8 @@ struct splitting_bank : test_cluster {
     check_transfers();
     for (keys::partition_number p = 0; p < 3; ++p) {
       CHECK(read_slot_ownership(store_of(1), p, 2).slots.contains(moving.slot) == (p == owner));
-      const auto record = store_of(1).get(family::records, keys::entity_record_key(p, moving));
-      CHECK(record.has_value() == (p == owner));
+      const auto stored = read_entity(store_of(1), p, moving);
+      CHECK((stored.record || !stored.commits.empty()) == (p == owner));
     }
   }
 };
