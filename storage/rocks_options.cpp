@@ -4,6 +4,7 @@
 #include <rocksdb/filter_policy.h>
 #include <rocksdb/memtablerep.h>
 #include <rocksdb/options.h>
+#include <rocksdb/slice_transform.h>
 #include <rocksdb/table.h>
 
 #include <algorithm>
@@ -126,10 +127,12 @@ rocksdb::ColumnFamilyOptions state_family_options(family column_family,
                                                   std::shared_ptr<rocksdb::Cache> cache) {
   auto chosen = position_family_options(options);
   chosen.compression = rocksdb::kLZ4Compression;
+  // The rows of a round are sorted, so the search for a row's place starts at the previous one.
+  chosen.memtable_insert_with_hint_prefix_extractor.reset(rocksdb::NewFixedPrefixTransform(0));
   auto table = table_options();
   table.block_cache = std::move(cache);
   // Most lookups in these families are for missing keys, which a Bloom filter answers cheaply.
-  if (column_family != family::events && column_family != family::rows) {
+  if (column_family != family::rows) {
     chosen.memtable_prefix_bloom_size_ratio = 0.02;
     chosen.memtable_whole_key_filtering = true;
     table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(10));

@@ -96,8 +96,8 @@ class state_store {
 
   /// Returns the value of a key, or nothing if the key does not exist.
   virtual std::optional<std::string> get(family column_family, std::string_view key) const = 0;
-  /// Returns false if the key certainly does not exist. Never waits for the disk. In `records` and
-  /// `requests`, which have Bloom filters, it recognises most missing keys.
+  /// Returns false if the key certainly does not exist. Never waits for the disk. In `records`,
+  /// `events` and `requests`, which have Bloom filters, it recognises most missing keys.
   virtual bool may_contain(family column_family, std::string_view key) const = 0;
   enum class scan_order { ascending, descending };
   struct range {

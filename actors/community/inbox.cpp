@@ -122,7 +122,9 @@ bool try_count_sms(draft& d) {
 }
 
 call_port attempt(outgoing_message message) {
-  return messaging::send_message(std::move(message), "receipt");
+  auto call = messaging::send_message(std::move(message), "receipt");
+  call.ignored_answer = packed(messaging::receipt{.outcome = messaging::outcome::accepted});
+  return call;
 }
 
 constexpr std::string_view removal_notice = "contact.removed";
@@ -200,7 +202,7 @@ void notify(draft& d, const feed_event& cause, const notice& news) {
   d.add(notified{});
   d.add_effect(store_row{.index = notifications_index(owner_of(d.ctx)),
                          .key = row_key::ascending(row.seq),
-                         .value = packed(row)});
+                         .value = row_in_format(packed(row), d.ctx.format)});
   d.add_effect(push{.channel = user_channel(owner_of(d.ctx)),
                     .type = "notification.new",
                     .body = to_json(new_notification{

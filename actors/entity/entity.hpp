@@ -112,6 +112,9 @@ struct send {
   entity_id to;
   std::string command;  ///< the receiver's `command` variant, encoded with `packed`
   std::string tag = {};
+  /// The receiver's rules make a repeated command change nothing, however late it arrives, so the
+  /// runtime stores no idempotency record. A repetition may get another answer than the first.
+  bool is_idempotent = false;
 };
 /// Sends `command` to the entity itself at the time `at` or soon after. The timer survives
 /// restarts. It replaces an earlier timer with the same name.
@@ -131,6 +134,8 @@ struct call_port {
   std::string key;
   std::string request;  ///< the port's `request` variant, encoded with `packed`
   std::string tag;
+  /// The entity would do nothing with this answer, so the runtime need not pass it on.
+  std::optional<std::string> ignored_answer = {};
 };
 /// Pushes a message to the clients that watch a channel, on all nodes. Clients that are not
 /// connected at that time never receive it.

@@ -1,7 +1,9 @@
 #pragma once
 /// How a kind of entity declares which of its data expires (docs/operate/sizing.md). The kind
 /// sets `entity_kind::retention`, and the runtime deletes (actors/runtime/host/retention_step.hpp).
-/// Values and pure functions, any thread.
+/// The sweep finds entities by their records, which only kinds with a rule always store: a kind
+/// that gets its first rule must give its older entities records. Values and pure functions, any
+/// thread.
 
 #include <functional>
 #include <optional>

@@ -71,8 +71,10 @@ result<decision<event>> handle(const state& s, const append_events& c, const con
   d.events.push_back(
       appended{.partition = c.partition, .position = fresh.back().position, .last_seq = last_seq});
   if (s.is_closed) return d;
-  for (auto& row : make_event_rows(account_events_index(account_of(ctx)), fresh))
+  for (auto& row : make_event_rows(account_events_index(account_of(ctx)), fresh)) {
+    row.value = row_in_format(std::move(row.value), ctx.format);
     d.effects.push_back(std::move(row));
+  }
   d.effects.push_back(push{.channel = channel_of(account_of(ctx)),
                            .sequence = last_seq,
                            .type = "events.appended",

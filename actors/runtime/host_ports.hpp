@@ -33,7 +33,7 @@ struct host_limits {
   milliseconds fan_out_interval;  ///< between two rounds of the fan-out (partition_feed.hpp)
   std::size_t batch_bytes_max = 1u << 20;  ///< size limit for one log entry
   /// One log entry erases at most this many expired idempotency records.
-  std::size_t idempotency_records_erased_max = 512;
+  std::size_t idempotency_records_erased_max = 4096;
   milliseconds delivery_deadline{10000};  ///< time limit for one attempt of a delivery
   milliseconds retry_min{50};             ///< backoff between two attempts of a delivery
   milliseconds retry_max{30000};

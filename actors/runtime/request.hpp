@@ -76,9 +76,8 @@ struct request_envelope {
   /// Hash of the body that the client sent; a retry with another hash is refused; 0 turns the check
   /// off.
   std::uint64_t fingerprint = 0;
-  /// Store the response even if it is a refusal (only with `keyed`). Deliveries need this: their
-  /// sender acts on the first outcome that it receives, so a late duplicate must not get another
-  /// outcome.
+  /// Set for deliveries. With `keyed`, the response is stored even if it is a refusal: the sender
+  /// acts on the first outcome that it receives, so a late duplicate must not get another outcome.
   bool record_refusal = false;
   std::string body = {};  ///< command or query of the receiver, encoded with `packed`
   steady_instant deadline = {};

@@ -14,6 +14,10 @@ struct runtime_metrics {
   counter batches{all, "resalehub_batches_total",
                   "Log entries; one holds the changes of several commands."};
   counter batch_bytes{all, "resalehub_batch_bytes_total", "Size of these log entries."};
+  counter batch_rows{all, "resalehub_batch_rows_total",
+                     "Rows that these log entries put or erase."};
+  counter batch_row_bytes{all, "resalehub_batch_row_bytes_total",
+                          "Size of the keys and values of these rows, before compression."};
   counter reads{all, "resalehub_reads_total", "Queries that entities answered."};
   counter replays{all, "resalehub_idempotent_replays_total",
                   "Retried requests that got the stored response."};
@@ -55,6 +59,16 @@ struct runtime_metrics {
                        "Followers of these leaders that do not respond."};
   counter elections{all, "resalehub_elections_won_total",
                     "Elections of partition leaders that this node won."};
+  counter splits_for_workers{all, "resalehub_splits_for_workers_total",
+                             "Splits that this node started to give each worker an equal share."};
+  counter splits_for_placement{all, "resalehub_splits_for_placement_total",
+                               "Splits that this node started at the end of a home or a label."};
+  counter splits_for_load{all, "resalehub_splits_for_load_total",
+                          "Splits that this node started because a partition was busy."};
+  counter splits_for_size{all, "resalehub_splits_for_size_total",
+                          "Splits that this node started because a partition was large."};
+  counter merges_of_surplus{all, "resalehub_merges_of_surplus_total",
+                            "Merges that this node started because a partition was not needed."};
   counter snapshots_received{all, "resalehub_snapshots_received_total",
                              "Partition snapshots that this node received."};
   counter requests_forwarded{all, "resalehub_entity_requests_forwarded_total",

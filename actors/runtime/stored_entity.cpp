@@ -18,17 +18,26 @@ void replay_timer_changes(std::vector<stored_timer>& timers, const stored_commit
 
 }  // namespace
 
+bool may_be_stored(const background_reads& reads, keys::partition_number partition,
+                   const entity_id& id) {
+  return reads.may_contain(family::records, keys::entity_record_key(partition, id)) ||
+         reads.may_contain(family::events, keys::event_key(partition, id, first_row_version));
+}
+
 stored_entity read_entity(const state_store& store, keys::partition_number partition,
                           const entity_id& id) {
   const auto key = keys::entity_record_key(partition, id);
   const auto bytes = store.get(family::records, key);
-  if (!bytes) return {};
-  stored_entity stored{.record = decode_entity_record(*bytes), .commits = {}};
-  const auto next = stored.record->version + (has_bug(bug::event_applied_twice) ? 0 : 1);
+  stored_entity stored;
+  if (bytes) stored.record = decode_entity_record(*bytes);
+  else if (!store.get(family::events, keys::event_key(partition, id, first_row_version))) return {};
+  const auto next =
+      (bytes ? stored.record->version : 0) + (has_bug(bug::event_applied_twice) ? 0 : 1);
   store.scan({family::events, keys::event_key(partition, id, next),
               keys::event_key(partition, id, UINT64_MAX)},
-             [&](std::string_view, std::string_view row) {
-               stored.commits.push_back(decode_commit(row));
+             [&](std::string_view row_key, std::string_view row) {
+               for (auto& commit : decode_commits(row_key, row))
+                 stored.commits.push_back(std::move(commit));
                return true;
              });
   // A retention sweep may have replaced the record meanwhile, and deleted events after the old one.
@@ -69,11 +78,11 @@ std::optional<std::uint64_t> replay_history(const state_store& store,
   store.scan({family::events, keys::event_key(partition, id, seen + 1),
               keys::event_key(partition, id, UINT64_MAX)},
              [&](std::string_view key, std::string_view row) {
-               const auto events = decode_commit(row).events;
-               if (seen >= version || seen + events.size() != keys::version_of_event(key))
-                 return false;
-               for (const auto& event : events)
-                 if (++seen <= version) entity.apply_event(event);
+               for (const auto& commit : decode_commits(key, row)) {
+                 if (seen >= version || seen + commit.events.size() != commit.version) return false;
+                 for (const auto& event : commit.events)
+                   if (++seen <= version) entity.apply_event(event);
+               }
                return true;
              });
   return seen;

@@ -4,6 +4,7 @@
 
 #include "actors/entity/entity_kind.hpp"
 #include "actors/runtime/stored_rows.hpp"
+#include "storage/background_reads.hpp"
 #include "storage/state_store.hpp"
 
 namespace resalehub {
@@ -25,6 +26,9 @@ struct restored_entity {
   stored_entity_size size;
 };
 
+/// Returns false if the entity certainly has no rows. Never waits for the disk.
+bool may_be_stored(const background_reads& reads, keys::partition_number partition,
+                   const entity_id& id);
 stored_entity read_entity(const state_store& store, keys::partition_number partition,
                           const entity_id& id);
 /// Gives a new `entity` the stored state.

@@ -3,6 +3,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
+
 #include "actors/ports/event_rows.hpp"
 #include "actors/runtime/host/slot_ownership.hpp"
 #include "cluster/node/node_settings.hpp"
@@ -108,6 +110,10 @@ result<std::unique_ptr<stopped_market>> stopped_market::open(const options& set,
                           .cluster = identity.cluster,
                           .market = identity.market,
                           .restore = market->first_node().known.restore};
+  const auto newest = std::ranges::max_element(
+      market->nodes_, {}, [](const stopped_node& node) { return node.known.version; });
+  if (const auto& chosen = newest->known.automatic_partitions)
+    market->description_.market.automatic_partitions = *chosen;
   TRY_VOID(market->choose_replicas());
   if (market->description_.moment == instant{}) market->description_.moment = clock.now();
   return market;

@@ -70,8 +70,8 @@ bool is_trade_index_row(std::string_view key) {
 class payment_finder final : public write_visitor {
  public:
   void put(family column_family, std::string_view key, std::string_view) override {
-    if (column_family != family::records) return;
-    const auto id = entity_of_record(key);
+    if (column_family != family::events) return;
+    const auto id = keys::entity_of_event(key);
     if (payment_id::has_same_kind(id)) payments.insert(id);
     if (charge_id::has_same_kind(id)) charges.insert(id);
     has_bank |= sandbox_bank::bank_id::has_same_kind(id);
@@ -132,8 +132,8 @@ class trade_undoer {
 
 payment_traces find_payment_traces(const stopped_node& stopped) {
   payment_finder found;
-  stopped.state->scan({family::records, "", ""}, [&](std::string_view key, std::string_view) {
-    found.put(family::records, key, {});
+  stopped.state->scan({family::events, "", ""}, [&](std::string_view key, std::string_view) {
+    found.put(family::events, key, {});
     return true;
   });
   for (keys::partition_number p = 0; p < stopped.count_partitions(); ++p)
@@ -157,6 +157,7 @@ bool is_trade_row(family column_family, std::string_view key, std::string_view v
 
 void undo_traces_of_trade(state_store& state, const partition_map& map, entropy_port& entropy) {
   write_list rows;
+  // Listings and accounts have a retention rule, so each has a record.
   state.scan({family::records, "", ""}, [&](std::string_view key, std::string_view) {
     const auto partition = keys::partition_of_key(key);
     const auto id = entity_of_record(key);

@@ -11,7 +11,7 @@ using namespace resalehub::samples;
 
 TEST_CASE("may_contain finds all stored keys and few others, without reading the disk") {
   const auto disk = crash_test_env::make();
-  const auto column_family = GENERATE(family::records, family::requests);
+  const auto column_family = GENERATE(family::records, family::events, family::requests);
   write_list stored;
   for (int n = 0; n < 2000; n += 2) stored.put(column_family, std::to_string(n), "value");
   samples::apply(*open_state(*disk),

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <iterator>
 #include <map>
 
 #include "actors/entity/row_key.hpp"
@@ -12,9 +13,11 @@
 namespace resalehub {
 namespace {
 
-constexpr std::size_t round_events_max = 2048;
+constexpr std::size_t round_events_max = 4096;
 /// The commands of a round share the queues of other partitions with the requests of clients.
-constexpr std::size_t round_accounts_max = 128;
+constexpr std::size_t round_accounts_max = 1024;
+/// A fan-out that lags behind by more events reads them from the state store.
+constexpr std::size_t recent_events_max = 2 * round_events_max;
 constexpr int position_partition_shift = 44;
 
 std::string fanned_out_key(keys::partition_number partition) {
@@ -94,11 +97,22 @@ class fan_out_round final : public scan_sink,
     entities_.list(std::move(request));
   }
 
+  /// Starts with the first of `committed`, which must be the next event, and empties the accounts
+  /// of those that it takes. Returns false and does nothing if the round must wait at a barrier
+  /// first.
+  bool try_start_with(std::span<feed_event> committed, steady_instant deadline) {
+    if (!awaited_.empty()) return false;
+    make_commands(committed.first(std::min(committed.size(), range_.limit)));
+    send_unaccepted_commands(deadline);
+    return true;
+  }
+
   /// After a failed scan or at a closed barrier, the round is complete without any events.
   void deliver_scan(scan_response response) override {
     const auto& rows = response.outcome;
     if (rows && awaited_.empty()) {
-      make_commands(events_in_rows(range_, *rows));
+      auto events = events_in_rows(range_, *rows);
+      make_commands(events);
       send_unaccepted_commands(deadline_);
     } else if (rows && row_key::leading_number(rows->at(0).value) >= awaited_.back().seq) {
       awaited_.pop_back();
@@ -145,7 +159,7 @@ class fan_out_round final : public scan_sink,
     bool is_accepted = false;
   };
 
-  void make_commands(std::vector<feed_event> events) {
+  void make_commands(std::span<feed_event> events) {
     std::map<user_id, std::vector<feed_event>> by_account;
     for (auto& event : events) {
       if (by_account.size() >= round_accounts_max) break;
@@ -175,7 +189,9 @@ class fan_out_round final : public scan_sink,
 void partition_feed::start_at(const feed_positions& stored) {
   positions_ = stored;
   stored_fanned_out_ = stored.fanned_out;
+  committed_ = stored.last;
   unwritten_.clear();
+  recent_.clear();
   round_.reset();
   next_attempt_ = ports_.clock->steady_now();
 }
@@ -193,8 +209,11 @@ void partition_feed::append(std::vector<feed_event> events, write_list& rows) {
 }
 
 void partition_feed::write_rows(write_list& rows) {
-  for (const auto& row : make_event_rows(feed_index, unwritten_))
-    rows.put(family::rows, keys::index_row_key(partition_, row.index, row.key), row.value);
+  for (auto& row : make_event_rows(feed_index, unwritten_))
+    rows.put(family::rows, keys::index_row_key(partition_, row.index, row.key),
+             row_in_format(std::move(row.value), ports_.entities->cluster_format()));
+  if (recent_.size() + unwritten_.size() > recent_events_max) recent_.clear();
+  std::ranges::move(unwritten_, std::back_inserter(recent_));
   unwritten_.clear();
   if (stored_fanned_out_ == positions_.fanned_out) return;
   stored_fanned_out_ = positions_.fanned_out;
@@ -209,16 +228,29 @@ void partition_feed::fan_out() {
     if (round_->is_full()) next_attempt_ = now;
     round_.reset();
   }
-  if (is_fanned_out() || now < next_attempt_) return;
+  if (positions_.fanned_out >= committed_ || now < next_attempt_) return;
   next_attempt_ = now + limits_.fan_out_interval;
   const auto deadline = now + limits_.delivery_deadline;
   if (round_) {
     count(ports_.metrics, &runtime_metrics::fan_out_retries);
     round_->send_unaccepted_commands(deadline);
   } else {
-    round_ = std::make_shared<fan_out_round>(*ports_.entities, partition_, positions_);
-    round_->start(deadline);
+    start_round(deadline);
   }
+}
+
+void partition_feed::start_round(steady_instant deadline) {
+  const auto drop_recent_up_to = [this](std::uint64_t seq) {
+    recent_.erase(recent_.begin(), std::ranges::upper_bound(recent_, seq, {}, &feed_event::seq));
+  };
+  round_ = std::make_shared<fan_out_round>(*ports_.entities, partition_, positions_);
+  const auto after = positions_.fanned_out;
+  drop_recent_up_to(after);
+  const bool has_next_event = !recent_.empty() && recent_.front().seq == after + 1;
+  if (has_next_event &&
+      round_->try_start_with(std::span{recent_}.first(committed_ - after), deadline))
+    drop_recent_up_to(round_->until());
+  else round_->start(deadline);
 }
 
 listed_row partition_feed::fanned_out_row() const {

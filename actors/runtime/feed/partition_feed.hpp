@@ -3,7 +3,8 @@
 /// entry, and later sends them to the event logs of the accounts that they concern: the fan-out.
 /// Part of the entity host, on the partition's actor.
 ///
-/// The fan-out works in rounds. A round reads committed events, sends one command to each account,
+/// The fan-out works in rounds. A round takes committed events, from memory or else from the state
+/// store, sends one command to each account,
 /// and repeats it until it is accepted; only then the next round starts. An event log ignores
 /// positions that it has seen. So a new leader may start from an outdated position, and the fan-out
 /// needs no outbox rows, idempotency records or log entries in this partition. At a
@@ -47,6 +48,11 @@ class partition_feed {
   void append(std::vector<feed_event> events, write_list& rows);
   /// Writes what `append` has held back. Call this before the batch is closed.
   void write_rows(write_list& rows);
+  std::uint64_t last_seq() const { return positions_.last; }
+  /// Call this when the events up to `seq` are committed.
+  void on_committed(std::uint64_t seq) { committed_ = seq; }
+  /// Makes the fan-out read the rows of the events so far. Call this when rows may be rewritten.
+  void drop_recent_events() { recent_.clear(); }
   /// Continues the fan-out. Call this on every tick while this node leads.
   void fan_out();
   bool is_fanned_out() const { return positions_.fanned_out == positions_.last; }
@@ -59,12 +65,17 @@ class partition_feed {
   void add_barriers(const std::vector<feed_mark>& marks, write_list& rows);
 
  private:
+  void start_round(steady_instant deadline);
+
   keys::partition_number partition_;
   const host_ports& ports_;
   const host_limits& limits_;
   feed_positions positions_;
   std::uint64_t stored_fanned_out_ = 0;
+  std::uint64_t committed_ = 0;  ///< `seq` of the last committed event
   std::vector<feed_event> unwritten_;
+  /// The newest written events that no round has taken. It may lack older ones, but has no gap.
+  std::vector<feed_event> recent_;
   std::shared_ptr<fan_out_round> round_;
   steady_instant next_attempt_;
 };

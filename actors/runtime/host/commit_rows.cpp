@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/entity/retention_rule.hpp"
+#include "actors/runtime/runtime_metrics.hpp"
 #include "base/bug.hpp"
 #include "storage/keys.hpp"
 
@@ -32,13 +33,15 @@ class decision_writer {
   void operator()(send& effect) {
     add_delivery(queued_send{.to = effect.to,
                              .command = std::move(effect.command),
-                             .tag = std::move(effect.tag)});
+                             .tag = std::move(effect.tag),
+                             .is_idempotent = effect.is_idempotent && may_omit_records});
   }
   void operator()(call_port& effect) {
     add_delivery(queued_call{.port = std::move(effect.port),
                              .key = std::move(effect.key),
                              .request = std::move(effect.request),
-                             .tag = std::move(effect.tag)});
+                             .tag = std::move(effect.tag),
+                             .ignored_answer = std::move(effect.ignored_answer)});
   }
   void operator()(push& effect) { effects_.pushes.push_back(std::move(effect)); }
   void operator()(store_row& effect) {
@@ -61,6 +64,7 @@ class decision_writer {
   }
 
   std::uint64_t next_number = 0;
+  bool may_omit_records = false;
   stored_commit commit;
   std::vector<outgoing_delivery> deliveries;
 
@@ -86,6 +90,43 @@ class decision_writer {
   cached_entity& slot_;
   write_list& rows_;
   post_commit_effects& effects_;
+};
+
+void write_record(const commit_context& context, const entity_id& entity,
+                  const stored_entity_record& record, cached_entity& slot, write_list& rows) {
+  slot.has_record = true;
+  rows.put(family::records, keys::entity_record_key(context.partition, entity),
+           row_in_format(encoded(record), context.format));
+}
+
+void write_commit(const commit_context& context, const entity_id& entity,
+                  const stored_commit& commit, cached_entity& slot, write_list& rows,
+                  open_histories& histories) {
+  const bool is_compact = has_compact_rows(context.format);
+  const bool is_new = !slot.has_record && commit.version == commit.events.size();
+  // The retention sweep finds entities by their records, and deletes decisions row by row.
+  const bool needs_record = !is_compact || context.retention != nullptr;
+  const bool shares_row =
+      is_compact && (context.retention == nullptr || context.retention->events.empty());
+  if (is_new && needs_record) write_record(context, entity, {}, slot, rows);
+  if (shares_row) histories.add(context.partition, entity, commit, is_new && !needs_record, rows);
+  else
+    rows.put(family::events, keys::event_key(context.partition, entity, commit.version),
+             row_in_format(encoded(commit), context.format));
+}
+
+struct row_counter final : write_visitor {
+  void put(family, std::string_view key, std::string_view value) override {
+    ++rows;
+    bytes += key.size() + value.size();
+  }
+  void erase(family column_family, std::string_view key) override { put(column_family, key, {}); }
+  void erase_range(family column_family, std::string_view from, std::string_view to) override {
+    put(column_family, from, to);
+  }
+
+  std::uint64_t rows = 0;
+  std::uint64_t bytes = 0;
 };
 
 }  // namespace
@@ -118,11 +159,13 @@ std::uint32_t day_in_outbox_numbers(const entity_response& response, const host_
 
 std::vector<outgoing_delivery> write_decision(const commit_context& context,
                                               entity_response& response, cached_entity& slot,
-                                              write_list& rows, post_commit_effects& effects) {
+                                              write_list& rows, open_histories& histories,
+                                              post_commit_effects& effects) {
   const auto partition = context.partition;
   const auto& entity = response.entity;
   auto& decision = std::get<packed_decision>(response.content);
   decision_writer writer{partition, entity, slot, rows, effects};
+  writer.may_omit_records = has_compact_rows(context.format);
   // The keys of deliveries must never repeat. Their numbers start from the entity's version, which
   // only grows. A decision without events does not change the version, so its numbers start from a
   // random one.
@@ -143,29 +186,26 @@ std::vector<outgoing_delivery> write_decision(const commit_context& context,
     writer.commit.by = context.by;
     writer.commit.cause = context.cause;
     writer.commit.events = std::move(decision.events);
-    rows.put(family::events, keys::event_key(partition, entity, response.version),
-             encoded(writer.commit));
-    if (!std::exchange(slot.has_record, true))
-      rows.put(family::records, keys::entity_record_key(partition, entity),
-               encoded(stored_entity_record{}));
+    writer.commit.version = response.version;
+    write_commit(context, entity, writer.commit, slot, rows, histories);
   }
   if (!response.snapshot.empty()) {
-    slot.has_record = true;
-    rows.put(family::records, keys::entity_record_key(partition, entity),
-             encoded(stored_entity_record{.version = response.version,
-                                          .state = std::move(response.snapshot),
-                                          .timers = slot.timers}));
+    histories.write_row(entity, rows);
+    write_record(
+        context, entity,
+        {.version = response.version, .state = std::move(response.snapshot), .timers = slot.timers},
+        slot, rows);
   }
   return std::move(writer.deliveries);
 }
 
 void write_idempotency_record(keys::partition_number partition, instant now,
                               const request_id& request, idempotency_record record,
-                              write_list& rows) {
+                              std::uint32_t format, write_list& rows) {
   if (record.row) record.given.bytes.clear();
   rows.put(family::requests,
            keys::idempotency_record_key(partition, idempotency_day_of(now), request),
-           encoded(record));
+           row_in_format(encoded(record), format));
 }
 
 std::optional<idempotency_record> read_idempotency_record(
@@ -184,6 +224,13 @@ std::optional<idempotency_record> read_idempotency_record(
     return record;
   }
   return std::nullopt;
+}
+
+void count_rows(const write_list& rows, runtime_metrics* metrics) {
+  row_counter counter;
+  check(visit(rows.bytes(), counter), "the rows of a batch can be read");
+  count(metrics, &runtime_metrics::batch_rows, counter.rows);
+  count(metrics, &runtime_metrics::batch_row_bytes, counter.bytes);
 }
 
 }  // namespace resalehub

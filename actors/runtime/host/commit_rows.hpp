@@ -10,6 +10,7 @@
 #include "actors/runtime/host/entity_actor.hpp"
 #include "actors/runtime/host/entity_cache.hpp"
 #include "actors/runtime/host/idempotency_days.hpp"
+#include "actors/runtime/host/open_histories.hpp"
 #include "actors/runtime/stored_rows.hpp"
 #include "storage/state_store.hpp"
 #include "storage/write_list.hpp"
@@ -22,6 +23,7 @@ struct post_commit_effects {
   std::vector<outgoing_delivery> deliveries;
   std::vector<push> pushes;
   instant earliest_timer{INT64_MAX};
+  std::uint64_t last_feed_seq = 0;  ///< the fan-out may send the public events up to this one
 };
 
 /// Returns the request id of the delivery with this outbox key. It is a hash of the key, except for
@@ -41,14 +43,17 @@ struct commit_context {
   std::uint64_t random_bits;  ///< makes the keys of deliveries unique if the decision has no events
   std::uint32_t day;          ///< see `day_in_outbox_numbers`
   std::string fired_timer;    ///< name of the timer that sent the command; empty if none did
+  const retention_rule* retention;  ///< of the entity's kind
+  std::uint32_t format;             ///< the data format of the cluster
 };
 
-/// Adds the events, snapshot, index rows and timers of the decision in `response` to `rows`, and
-/// returns its deliveries, which the caller must carry out or store. Updates the list of timers in
-/// `slot`. Moves the contents out of `response`.
+/// Adds the events, snapshot, index rows and timers of the decision in `response` to `rows` or
+/// `histories`, and returns its deliveries, which the caller must carry out or store. Updates the
+/// list of timers in `slot`. Moves the contents out of `response`.
 [[nodiscard]] std::vector<outgoing_delivery> write_decision(const commit_context& context,
                                                             entity_response& response,
                                                             cached_entity& slot, write_list& rows,
+                                                            open_histories& histories,
                                                             post_commit_effects& effects);
 
 /// Stores the response to a request, so that retries get the same response. The record is stored
@@ -56,11 +61,14 @@ struct commit_context {
 /// row.
 void write_idempotency_record(keys::partition_number partition, instant now,
                               const request_id& request, idempotency_record record,
-                              write_list& rows);
+                              std::uint32_t format, write_list& rows);
 /// Returns the first record that exists under one of the keys. A response in a row of its own is
 /// copied into the record; `row` stays set only if that row is missing.
 std::optional<idempotency_record> read_idempotency_record(
     const state_store& store, keys::partition_number partition,
     const std::vector<std::string>& possible_keys);
+
+/// Adds the puts and erasures in `rows`, and the bytes of their keys and values, to the metrics.
+void count_rows(const write_list& rows, runtime_metrics* metrics);
 
 }  // namespace resalehub

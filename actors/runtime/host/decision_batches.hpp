@@ -18,11 +18,14 @@ struct decision_batch {
   std::uint64_t number = 0;  ///< batches are counted from 1, in their order in the log
   std::uint64_t index = 0;   ///< index of the log entry
   write_list rows = {};
+  open_histories histories = {};  ///< rows that may still grow; empty once the batch is closed
   post_commit_effects effects = {};
   std::size_t chain_steps_started = 0;
   std::vector<std::string> fired_timers = {};  ///< keys of the timer rows that this batch erases
   /// Numbers of the requests whose responses wait for this batch.
   std::vector<std::uint64_t> requests = {};
+
+  bool has_rows() const { return !rows.empty() || !histories.empty(); }
 };
 
 struct decision_batches {
@@ -33,7 +36,7 @@ struct decision_batches {
   mutable std::uint64_t awaited = 0;     ///< number of the latest batch that somebody waits for
 
   /// Returns the number of the latest batch that has rows.
-  std::uint64_t last() const { return open.number - (open.rows.empty() ? 1 : 0); }
+  std::uint64_t last() const { return open.number - (open.has_rows() ? 0 : 1); }
   /// Has the batch applied as soon as it is committed, instead of with the next regular round.
   void await(std::uint64_t batch) const { awaited = std::max(awaited, batch); }
   /// Whoever asks this needs the rows, so it awaits the batch.

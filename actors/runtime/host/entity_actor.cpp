@@ -39,9 +39,9 @@ entity_actor::entity_actor(caf::actor_config& config, entity_setup setup)
 caf::behavior entity_actor::make_behavior() {
   return {[this](entity_request& request) {
     request.ctx.version = setup_.version;
-    while (!answered_requests_.empty() &&
-           answered_requests_.front().response <= request.responses_received)
-      answered_requests_.pop_front();
+    std::erase_if(answered_requests_, [&](const answered_request& one) {
+      return one.response <= request.responses_received;
+    });
     auto response = process(request);
     ++responses_sent_;
     if (const auto* decision = std::get_if<packed_decision>(&response.content)) {

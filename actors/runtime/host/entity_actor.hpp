@@ -8,10 +8,10 @@
 #include <caf/actor.hpp>
 #include <caf/event_based_actor.hpp>
 #include <cstdint>
-#include <deque>
 #include <memory>
 #include <string>
 #include <variant>
+#include <vector>
 
 #include "actors/entity/entity_kind.hpp"
 #include "actors/runtime/request.hpp"
@@ -79,7 +79,7 @@ class entity_actor : public caf::event_based_actor {
   entity_setup setup_;
   std::uint64_t responses_sent_ = 0;
   /// The requests whose deferred replies the entity host may not have processed yet.
-  std::deque<answered_request> answered_requests_;
+  std::vector<answered_request> answered_requests_;
 };
 
 }  // namespace resalehub

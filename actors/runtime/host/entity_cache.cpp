@@ -48,7 +48,7 @@ bool entity_cache::load(const entity_id& id, cached_entity& slot, std::uint64_t 
   if (slot.is_locked) return false;
   if (slot.actor) return true;
   if (slot.is_loading || slot.last_batch > applied_batch) return false;
-  if (!reads_.may_contain(family::records, keys::entity_record_key(number_, id))) {
+  if (!may_be_stored(reads_, number_, id)) {
     spawn(id, slot, {});
     return true;
   }

@@ -288,7 +288,10 @@ void entity_host::send_queued_requests(const entity_id& id, cached_entity& slot)
 void entity_host::send_to_actor(std::uint64_t number, pending_request& entry, cached_entity& slot) {
   auto& envelope = entry.envelope;
   ++slot.outstanding;
-  if (is_command(envelope)) ++slot.outstanding_commands;
+  if (is_command(envelope)) {
+    ++slot.outstanding_commands;
+    ++recent_commands_;
+  }
   entry.awaiting_entity = true;
   entity_request request;
   request.request_number = number;
@@ -332,7 +335,10 @@ void entity_host::on_entity_response(entity_response response) {
   if (entry == nullptr) return;  // the leadership has changed, and all requests were refused
   auto& slot = *entities_.find(response.entity);
   --slot.outstanding;
-  if (is_command(entry->envelope)) --slot.outstanding_commands;
+  if (is_command(entry->envelope)) {
+    --slot.outstanding_commands;
+    if (recent_commands_ > 0) --recent_commands_;
+  }
   ++slot.responses_received;
   if (std::holds_alternative<packed_decision>(response.content))
     breaker_.on_success(response.entity.kind);
@@ -357,7 +363,8 @@ void entity_host::on_entity_response(entity_response response) {
 
 void entity_host::on_refusal(const entity_response& response, pending_request& entry,
                              const problem& why) {
-  if (entry.envelope.record_refusal && !outbox::is_retryable(why))
+  if (entry.envelope.mode == request_mode::keyed && entry.envelope.record_refusal &&
+      !outbox::is_retryable(why))
     return answer_deferred_request(
         response, {.request = entry.envelope.id, .by = entry.envelope.by, .content = why});
   erase_triggering_row(entry);
@@ -408,8 +415,9 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
   }
   for (const auto& deferred : decision.deferred_replies)
     answer_deferred_request(response, deferred);
-  const bool do_sign_ins_expire = limits_.retention.sign_ins > milliseconds{0} &&
-                                  has_retention(ports_.entities->cluster_format());
+  const auto format = ports_.entities->cluster_format();
+  const bool do_sign_ins_expire =
+      limits_.retention.sign_ins > milliseconds{0} && has_retention(format);
   audit_log_.append(entry.envelope, decision, response.at,
                     do_sign_ins_expire ? audit_log::topic::sign_ins : audit_log::topic::access,
                     batches_.open.rows);
@@ -421,8 +429,10 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
        .random_bits = ports_.entropy->next(),
        .day = day_in_outbox_numbers(response, ports_),
        .fired_timer =
-           keys::is_timer(trigger) ? std::string(keys::parse_timer(trigger).name) : std::string{}},
-      response, slot, batches_.open.rows, batches_.open.effects);
+           keys::is_timer(trigger) ? std::string(keys::parse_timer(trigger).name) : std::string{},
+       .retention = ports_.kinds(response.entity.kind)->retention,
+       .format = format},
+      response, slot, batches_.open.rows, batches_.open.histories, batches_.open.effects);
   feed_.append(std::move(decision.feed_events), batches_.open.rows);
   count(ports_.metrics, &runtime_metrics::commits);
   for (auto& delivery : deliveries) start_delivery(std::move(delivery));
@@ -474,7 +484,8 @@ void entity_host::answer_deferred_request(const entity_response& response,
 }
 
 void entity_host::store_response(pending_request& entry, idempotency_record record, instant now) {
-  write_idempotency_record(number_, now, entry.envelope.id, std::move(record), batches_.open.rows);
+  write_idempotency_record(number_, now, entry.envelope.id, std::move(record),
+                           ports_.entities->cluster_format(), batches_.open.rows);
   idempotency_days_.add_day(idempotency_day_of(now));
   entry.recorded = true;
 }
@@ -512,8 +523,11 @@ void entity_host::respond_after_leadership_proof(std::uint64_t number, pending_r
 std::string entity_host::take_batch() {
   move_chains_to_outbox();
   erase_finished_deliveries();
+  batches_.open.histories.write_rows(batches_.open.rows);
   feed_.write_rows(batches_.open.rows);
+  batches_.open.effects.last_feed_seq = feed_.last_seq();
   audit_log_.write_rows(batches_.open.rows);
+  count_rows(batches_.open.rows, ports_.metrics);
   const auto next = batches_.open.number + 1;
   auto bytes = compress_log_entry(batches_.open.rows.take(), ports_.entities->cluster_format());
   count(ports_.metrics, &runtime_metrics::batches);
@@ -543,6 +557,7 @@ void entity_host::on_committed(std::uint64_t index) {
     if (ports_.pushes != nullptr && !batch.effects.pushes.empty())
       ports_.pushes->publish(std::move(batch.effects.pushes));
     for (auto number : batch.requests) respond_if_ready(number);
+    feed_.on_committed(batch.effects.last_feed_seq);
   }
   start_deliveries();
 }
@@ -718,7 +733,7 @@ void entity_host::finish_chain_step(entity_response& response, pending_request& 
   if (outcome.ok()) add_to_batch(response, entry, std::nullopt);
   requests_.erase(response.request_number);
   auto& [key, effect] = step.mapped();
-  const auto tag = std::visit([](auto& one) { return std::move(one.tag); }, effect);
+  const auto tag = tag_of_answer(effect, outcome);
   if (tag.empty()) {
     count(ports_.metrics, &runtime_metrics::deliveries);
   } else {
@@ -736,7 +751,9 @@ void entity_host::move_chains_to_outbox() {
 }
 
 void entity_host::store_in_outbox(outgoing_delivery delivery) {
-  batches_.open.rows.put(family::queue, delivery.key, encoded(delivery.effect));
+  batches_.open.rows.put(
+      family::queue, delivery.key,
+      row_in_format(encoded(delivery.effect), ports_.entities->cluster_format()));
   batches_.open.effects.deliveries.push_back(std::move(delivery));
 }
 
@@ -764,6 +781,8 @@ void entity_host::on_delivery_results(std::vector<response_envelope> responses) 
 void entity_host::on_delivery_results(external_call_result response) {
   const auto now = ports_.clock->steady_now();
   outbox_.on_delivery_result(response.ticket, std::move(response.outcome), now);
+  // The next leader would repeat the call, and a mail server does not recognise a repetition.
+  erase_finished_deliveries();
   start_deliveries();
 }
 
@@ -791,6 +810,7 @@ void entity_host::report_outcome_to_sender(const std::string& key, const std::st
 void entity_host::tick() {
   requests_.time_out_waiters(ports_.clock->steady_now());
   breaker_.forget_old_failures(ports_.clock->steady_now());
+  recent_commands_ = 0;
   move_chains_to_outbox();  // so that a slow receiver cannot keep the batch open
   if (!leading_ || draining_) return;
   sweep_.tick();
@@ -851,6 +871,7 @@ void entity_host::on_erasure_step(std::uint64_t number, erasure_outcome outcome)
   if (outcome.rows.empty())
     respond_after_leadership_proof(number, entry, std::move(outcome.next_step));
   else respond_after_commit(number, entry, std::move(outcome.next_step));
+  if (!outcome.rows.empty()) feed_.drop_recent_events();
   entities_.unlock(id, !outcome.rows.empty());
   reload_failed_entities();
   resume_or_evict(id);
@@ -970,6 +991,7 @@ void entity_host::start_leading() {
 void entity_host::stop_leading(const problem& why) {
   leading_ = false;
   draining_ = false;
+  recent_commands_ = 0;
   reads_.cancel_all();
   sweep_.stop();
   erasures_.clear();
@@ -993,7 +1015,7 @@ void entity_host::stop_leading(const problem& why) {
 /// Returns true when no request is being processed. Deferred requests do not count: the next leader
 /// finds them in the states of the entities and answers their retries.
 bool entity_host::is_drained() const {
-  return draining_ && batches_.open.rows.empty() && !requests_.has_active_requests() &&
+  return draining_ && !has_rows_to_propose() && !requests_.has_active_requests() &&
          (batches_.in_flight.empty() || batches_.in_flight.back().number <= batches_.committed);
 }
 

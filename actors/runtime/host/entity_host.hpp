@@ -68,11 +68,15 @@ class entity_host {
   void accept_request(request_envelope request);
   void on_entity_response(entity_response response);
 
-  bool has_rows_to_propose() const { return !batches_.open.rows.empty(); }
+  /// Returns true while entities work on commands that they have got since the last tick.
+  bool is_deciding() const { return recent_commands_ > 0; }
+  bool has_rows_to_propose() const { return batches_.open.has_rows(); }
   /// Returns true if a chain is still adding decisions to the open batch. Closing the batch now is
   /// safe, but the rest of the chain then needs further log entries.
   bool has_running_chain() const { return !running_chain_steps_.empty(); }
-  std::size_t batch_bytes() const { return batches_.open.rows.bytes().size(); }
+  std::size_t batch_bytes() const {
+    return batches_.open.rows.bytes().size() + batches_.open.histories.bytes();
+  }
   /// Closes the open batch and returns its encoded rows, which become one log entry.
   std::string take_batch();
   /// Call this when the batch that `take_batch` returned last has become the log entry `index`.
@@ -206,6 +210,7 @@ class entity_host {
   std::map<std::uint64_t, outgoing_delivery> running_chain_steps_;
   /// Keys of the outbox rows that the next batch erases.
   std::vector<std::string> finished_deliveries_;
+  std::size_t recent_commands_ = 0;  ///< see `is_deciding`
   std::uint64_t committed_index_ = 0;
   std::uint64_t applied_index_ = 0;
   /// The requests and scans, by number, that still wait for a proof of leadership.

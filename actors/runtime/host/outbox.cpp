@@ -41,7 +41,7 @@ request_envelope make_delivery_request(const std::string& key, const queued_send
   request_envelope request;
   request.to = delivery.to;
   request.by = keys::parse_outbox(key).entity;
-  request.mode = request_mode::keyed;
+  request.mode = delivery.is_idempotent ? request_mode::command : request_mode::keyed;
   request.record_refusal = true;
   const auto initial = initial_partition_of(request.by.slot, map.initial_count());
   const bool has_moved = !request.by.is_none() && keys::partition_of_key(key) != initial;
@@ -50,6 +50,12 @@ request_envelope make_delivery_request(const std::string& key, const queued_send
   request.body = delivery.command;
   if (request.by.is_none()) request.by = operator_caller;  // `resalehub restore` has added it
   return request;
+}
+
+std::string tag_of_answer(const queued_effect& delivery, const result<std::string>& outcome) {
+  const auto* call = std::get_if<queued_call>(&delivery);
+  if (call == nullptr) return std::get<queued_send>(delivery).tag;
+  return outcome && *outcome == call->ignored_answer ? std::string{} : call->tag;
 }
 
 bool is_sent_from(slot_range slots, std::string_view key) {
@@ -154,7 +160,7 @@ void outbox::on_delivery_result(std::uint64_t ticket, result<std::string> outcom
     return;
   }
   count(ports_.metrics, &runtime_metrics::deliveries);
-  const auto tag = std::visit([](const auto& effect) { return effect.tag; }, entry->second.effect);
+  const auto tag = tag_of_answer(entry->second.effect, outcome);
   on_delivered_(key, tag, std::move(outcome));
 }
 

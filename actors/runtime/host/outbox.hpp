@@ -33,6 +33,9 @@ struct external_call_result {
 request_envelope make_delivery_request(const std::string& key, const queued_send& delivery,
                                        const shared_partition_map& map);
 
+/// Returns the tag with which the sender gets this outcome; empty if it does not get it.
+std::string tag_of_answer(const queued_effect& delivery, const result<std::string>& outcome);
+
 /// Returns true if the delivery with this key has a sender with one of the slots.
 bool is_sent_from(slot_range slots, std::string_view key);
 

@@ -16,9 +16,13 @@ namespace {
 constexpr std::size_t retention_step_bytes = 256u << 10;
 constexpr std::size_t retention_seek_bytes = 256;  ///< a lookup counts like a row of this size
 /// The requests of these entities wait while a step runs.
-constexpr std::size_t retention_step_entities_max = 64;
+constexpr std::size_t retention_step_entities_max = 256;
 /// An id that is used again then has outbox numbers of another day (`commit_context::day`).
 constexpr milliseconds disposable_idle_min = std::chrono::days{1};
+
+instant latest_time_of(const std::vector<stored_commit>& commits) {
+  return std::ranges::max_element(commits, {}, &stored_commit::at)->at;
+}
 
 /// Collects the rows that delete expired data. The functions `expire_...` return false if they have
 /// left expired data for another step.
@@ -139,12 +143,13 @@ class expiry_writer {
     std::size_t bytes = 0;
     store_.scan({family::events, event_key(one, after + 1), event_key(one, UINT64_MAX)},
                 [&](std::string_view key, std::string_view value) {
-                  const auto commit = decode_commit(value);
-                  if (!is_older(commit.at, one.time)) return false;
+                  const auto commits = decode_commits(key, value);
+                  const auto at = latest_time_of(commits);
+                  if (!is_older(at, one.time)) return false;
                   part.last = keys::version_of_event(key);
-                  if (expires(commit)) {
+                  if (std::ranges::all_of(commits, expires)) {
                     part.expired.push_back(part.last);
-                    part.expired_at = std::max(part.expired_at, commit.at);
+                    part.expired_at = std::max(part.expired_at, at);
                   }
                   bytes += key.size() + value.size();
                   part.is_cut_off = bytes >= retention_step_bytes;
@@ -199,8 +204,8 @@ class expiry_writer {
     auto changed_at = one.base.changed_at;
     store_.scan({family::events, event_key(one, 1), event_key(one, UINT64_MAX),
                  state_store::scan_order::descending},
-                [&](std::string_view, std::string_view value) {
-                  changed_at = std::max(changed_at, decode_commit(value).at);
+                [&](std::string_view key, std::string_view value) {
+                  changed_at = std::max(changed_at, latest_time_of(decode_commits(key, value)));
                   return false;
                 });
     if (!is_older(changed_at, std::max(one.time, disposable_idle_min))) return std::nullopt;

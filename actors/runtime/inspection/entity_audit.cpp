@@ -42,11 +42,12 @@ class entity_replay {
       return;
     }
     const bool is_in_base = last <= base_.version;
-    for (const auto& event : decode_commit(row).events) {
-      if (!is_in_base) rebuilt_->apply_event(event);
-      const auto version = is_in_base ? last : ++found_.version;
-      if (version > record_.version && restored_) restored_->apply_event(event);
-    }
+    for (const auto& commit : decode_commits(key, row))
+      for (const auto& event : commit.events) {
+        if (!is_in_base) rebuilt_->apply_event(event);
+        const auto version = is_in_base ? last : ++found_.version;
+        if (version > record_.version && restored_) restored_->apply_event(event);
+      }
   }
 
   audited_entity finish() {

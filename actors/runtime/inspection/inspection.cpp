@@ -30,31 +30,40 @@ void add_events(const inspection_target& target, const inspection_request& wante
   const auto& kind = *target.kind;
   const auto limit = std::min(wanted.events_max, inspected_events_max);
   std::size_t bytes = 0;
-  auto next = wanted.after + 1;
-  const auto end = keys::event_key(target.partition, target.entity, UINT64_MAX);
-  store.scan({family::events, keys::event_key(target.partition, target.entity, next), end},
-             [&](std::string_view key, std::string_view row) {
-               const auto commit = decode_commit(row);
-               auto version = keys::version_of_event(key) - commit.events.size();
-               for (const auto& event : commit.events) {
-                 if (++version < next) continue;
-                 if (version > out.version) return false;
-                 out.more = out.events.size() == limit || bytes > inspected_bytes_max;
-                 if (out.more) return false;
-                 const auto found = split_packed_variant(event);
-                 if (!found) continue;
-                 const auto by = commit.by.is_none() ? std::nullopt : std::optional{commit.by};
-                 out.events.push_back({.version = version,
-                                       .at = commit.at,
-                                       .by = by,
-                                       .type = std::string{found->first},
-                                       .fields = to_readable_json(found->second, kind),
-                                       .decision = keys::version_of_event(key),
-                                       .cause = commit.cause});
-                 bytes += out.events.back().fields.text.size();
-               }
-               return true;
-             });
+  const auto next = wanted.after + 1;
+  const auto add_decision = [&](const stored_commit& commit) {
+    auto version = commit.version - commit.events.size();
+    for (const auto& event : commit.events) {
+      if (++version < next) continue;
+      if (version > out.version) return false;
+      out.more = out.events.size() == limit || bytes > inspected_bytes_max;
+      if (out.more) return false;
+      const auto found = split_packed_variant(event);
+      if (!found) continue;
+      const auto by = commit.by.is_none() ? std::nullopt : std::optional{commit.by};
+      out.events.push_back({.version = version,
+                            .at = commit.at,
+                            .by = by,
+                            .type = std::string{found->first},
+                            .fields = to_readable_json(found->second, kind),
+                            .decision = commit.version,
+                            .cause = commit.cause});
+      bytes += out.events.back().fields.text.size();
+    }
+    return true;
+  };
+  const auto add_row = [&](std::string_view key, std::string_view row) {
+    for (const auto& commit : decode_commits(key, row))
+      if (!add_decision(commit)) return false;
+    return true;
+  };
+  const auto key_of = [&](std::uint64_t version) {
+    return keys::event_key(target.partition, target.entity, version);
+  };
+  // The first row may have later events than its key says.
+  if (const auto key = key_of(first_row_version); next > first_row_version)
+    if (const auto row = store.get(family::events, key); row && !add_row(key, *row)) return;
+  store.scan({family::events, key_of(next), key_of(UINT64_MAX)}, add_row);
 }
 
 /// Applies the first `wanted.as_of` events to a new entity. The result has no timers, because
@@ -81,9 +90,9 @@ slot_receivers find_receivers(const inspection_target& target,
   const auto slot = keys::slot_prefix(target.partition, target.entity.slot);
   store.scan({family::events, slot, keys::prefix_end_key(slot)},
              [&](std::string_view key, std::string_view row) {
-               const auto commit = decode_commit(row);
-               if (causes.contains({commit.by, commit.cause}))
-                 found.insert(keys::entity_of_event(key));
+               for (const auto& commit : decode_commits(key, row))
+                 if (causes.contains({commit.by, commit.cause}))
+                   found.insert(keys::entity_of_event(key));
                return ++rows <= rows_max;
              });
   return {.entities = {found.begin(), found.end()}, .is_complete = rows <= rows_max};

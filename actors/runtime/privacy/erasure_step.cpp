@@ -109,7 +109,7 @@ class step_runner {
     step_.from = reader_.visit_history(
         *holder, step_.from,
         [&](const personal_rows* index, std::string_view key, std::string_view value) {
-          if (index == nullptr) rewrite_commit(*holder, key, decode_commit(value));
+          if (index == nullptr) rewrite_commits(*holder, key, decode_commits(key, value));
           else rewrite_row(*index, key, value);
         });
     step_.has_found_work |= erased_values_ > 0;
@@ -178,15 +178,19 @@ class step_runner {
               encoded(base));
   }
 
-  void rewrite_commit(const stored_holder& holder, std::string_view key, stored_commit commit) {
+  void rewrite_commits(const stored_holder& holder, std::string_view key,
+                       std::vector<stored_commit> commits) {
     const auto before = erased_values_;
-    for (auto& event : commit.events) event = holder.data->visit_event(event, field_eraser(holder));
-    // The id of a released claim is the hash of an address, which must not lead to the pseudonym.
-    if (commit.by == step_.person && !holder.is_owned_by_person()) {
-      commit.by = {};
-      ++erased_values_;
+    for (auto& commit : commits) {
+      for (auto& event : commit.events)
+        event = holder.data->visit_event(event, field_eraser(holder));
+      // The id of a released claim is the hash of an address, which must not lead to the pseudonym.
+      if (commit.by == step_.person && !holder.is_owned_by_person()) {
+        commit.by = {};
+        ++erased_values_;
+      }
     }
-    if (erased_values_ > before) rows_.put(family::events, key, encoded(commit));
+    if (erased_values_ > before) rows_.put(family::events, key, encoded(commits));
   }
 
   void rewrite_row(const personal_rows& index, std::string_view key, std::string_view value) {

@@ -95,7 +95,9 @@ std::vector<erasure::finding> read_export(holder_reader& reader, export_position
           if (index != nullptr) export_row(*holder, *index, value, found);
           else if (keys::version_of_event(key) == history_base_version)
             export_history_base(*holder, decode_history_base(value), found);
-          else export_commit(*holder, decode_commit(value), found);
+          else
+            for (const auto& commit : decode_commits(key, value))
+              export_commit(*holder, commit, found);
         });
   } while (at.from.empty());
   return found;

@@ -1,4 +1,4 @@
-// Counts what the market's most frequent actions cost, on a simulated node with four partitions.
+// Counts what the market's most frequent actions cost, on a simulated node with a few partitions.
 // The counts repeat exactly, so a feature that adds work fails here. If that work is needed, raise
 // the figure in the same commit and give the reason in its message.
 
@@ -14,8 +14,10 @@ namespace {
 struct work {
   std::uint64_t decisions = 0;
   std::uint64_t log_entries = 0;
-  std::uint64_t rows = 0;       ///< that stay in the state store
-  std::uint64_t log_bytes = 0;  ///< a budget has 3 % to spare, for other versions of LZ4
+  std::uint64_t rows = 0;        ///< that stay in the state store
+  std::uint64_t row_writes = 0;  ///< puts and erasures in the log entries
+  std::uint64_t row_bytes = 0;   ///< of their keys and values, before compression
+  std::uint64_t log_bytes = 0;   ///< a budget has 3 % to spare, for other versions of LZ4
 };
 
 /// Lets deliveries and the fan-out of events finish, so that they count, too.
@@ -23,6 +25,8 @@ work total_work(simulated_node& node) {
   node.advance(milliseconds{2000});
   work total{.decisions = node.counters.commits.load(),
              .log_entries = node.counters.batches.load(),
+             .row_writes = node.counters.batch_rows.load(),
+             .row_bytes = node.counters.batch_row_bytes.load(),
              .log_bytes = node.counters.batch_bytes.load()};
   for (const auto column_family :
        {family::records, family::events, family::rows, family::requests, family::queue})
@@ -40,6 +44,8 @@ void check_work(simulated_node& node, const std::function<void()>& action, const
   CHECK(after.decisions - before.decisions <= budget.decisions);
   CHECK(after.log_entries - before.log_entries <= budget.log_entries);
   CHECK(after.rows - before.rows <= budget.rows);
+  CHECK(after.row_writes - before.row_writes <= budget.row_writes);
+  CHECK(after.row_bytes - before.row_bytes <= budget.row_bytes);
   CHECK(after.log_bytes - before.log_bytes <= budget.log_bytes);
 }
 
@@ -50,7 +56,76 @@ TEST_CASE("a purchase stays within its budget of work") {
   const auto buyer = market.sign_up("bob");
   const auto bicycle = market.publish(market.sign_up_seller("ann"), "Bicycle", 10);
   check_work(market.node, [&] { market.buy(buyer, bicycle); },
-             {.decisions = 27, .log_entries = 9, .rows = 55, .log_bytes = 6'200});
+             {.decisions = 25,
+              .log_entries = 8,
+              .rows = 42,
+              .row_writes = 55,
+              .row_bytes = 7'400,
+              .log_bytes = 4'760});
+}
+
+TEST_CASE("a purchase by cart, in seven requests, stays within its budget of work") {
+  marketplace_fixture market{{.partitions = 3}};
+  const auto buyer = market.sign_up("bob");
+  std::vector<user_id> sellers;  // one in each partition, starting with the next after the buyer's
+  for (int number = 0; sellers.size() < 3; ++number) {
+    const auto name = "seller" + std::to_string(number);
+    const auto slot = user::id_for_signup(name, name + "@example.org").slot;
+    if (initial_partition_of(slot, 3) ==
+        (initial_partition_of(buyer.slot, 3) + 1 + sellers.size()) % 3)
+      sellers.push_back(market.sign_up_seller(name));
+  }
+  work budget{.decisions = 57,
+              .log_entries = 17,
+              .rows = 97,
+              .row_writes = 120,
+              .row_bytes = 17'450,
+              .log_bytes = 10'070};
+  SECTION("from three sellers") {}
+  SECTION("from one seller") {
+    sellers.assign(3, user_id{sellers.front()});
+    budget = {.decisions = 41,
+              .log_entries = 17,
+              .rows = 67,
+              .row_writes = 88,
+              .row_bytes = 12'400,
+              .log_bytes = 7'810};
+  }
+  std::vector<listing_id> wanted;
+  for (const auto& seller : sellers) wanted.push_back(market.publish(seller, "Bicycle", 10));
+  const auto buy = [&] {
+    const auto cart = market.open_cart(buyer);
+    for (const auto& listing : wanted) {
+      const cart::add_item item{*market.quote(listing), 1};
+      REQUIRE(market.send<cart::command>(cart, buyer, item, to_text(listing))->ok());
+    }
+    const auto id = market.start(buyer, wanted, cart);
+    REQUIRE(market.send<checkout::command>(id, buyer, checkout::reserve{hold_for}, "hold")->ok());
+    const checkout::complete pay{"pm_card_visa", hold_for};
+    REQUIRE(market.send<checkout::command>(id, buyer, pay, "pay")->ok());
+  };
+  check_work(market.node, buy, budget);
+}
+
+TEST_CASE("a purchase in one request stays within its budget of work") {
+  marketplace_fixture market;
+  const auto buyer = market.sign_up("bob");
+  const auto bicycle = market.publish(market.sign_up_seller("ann"), "Bicycle", 10);
+  int purchases = 0;
+  const auto buy = [&] {
+    const auto key = std::to_string(++purchases);
+    const checkout::start start{.lines = {{*market.quote(bicycle), 1}},
+                                .complete = checkout::completion{"pm_card_visa", hold_for}};
+    const checkout_id id{buyer.slot, derive_ulid("checkout", key)};
+    REQUIRE(market.send<checkout::command>(id, buyer, start, key)->ok());
+  };
+  check_work(market.node, buy,
+             {.decisions = 24,
+              .log_entries = 7,
+              .rows = 40,
+              .row_writes = 53,
+              .row_bytes = 7'050,
+              .log_bytes = 4'510});
 }
 
 TEST_CASE("fee rules of both payers add at most 5 % to the budget of a purchase") {
@@ -66,7 +141,12 @@ TEST_CASE("fee rules of both payers add at most 5 % to the budget of a purchase"
   const auto bicycle = market.publish(market.sign_up_seller("ann"), "Bicycle", 10);
   order_id bought;
   check_work(market.node, [&] { bought = market.buy(buyer, bicycle); },
-             {.decisions = 27, .log_entries = 9, .rows = 55, .log_bytes = 6'480});
+             {.decisions = 25,
+              .log_entries = 8,
+              .rows = 42,
+              .row_writes = 55,
+              .row_bytes = 7'550,
+              .log_bytes = 4'930});
   const auto shown = market.read<order::query>(bought, buyer, order::read{});
   CHECK(decode_any_format<order::view>((*shown)->bytes)->totals.buyer_fee.amount == 150);
 }
@@ -85,14 +165,25 @@ TEST_CASE("a chat message stays within its budget of work") {
     REQUIRE(
         market.send<room::command>(chat, buyer, room::post{key, "Is it still there?"}, key)->ok());
   };
-  check_work(market.node, post, {.decisions = 3, .log_entries = 3, .rows = 11, .log_bytes = 1'350});
+  check_work(market.node, post,
+             {.decisions = 3,
+              .log_entries = 3,
+              .rows = 10,
+              .row_writes = 10,
+              .row_bytes = 1'280,
+              .log_bytes = 1'070});
 }
 
 TEST_CASE("a published listing stays within its budget of work") {
   marketplace_fixture market;
   const auto seller = market.sign_up_seller("ann");
   check_work(market.node, [&] { market.publish(seller, "Bicycle", 1); },
-             {.decisions = 5, .log_entries = 3, .rows = 15, .log_bytes = 1'850});
+             {.decisions = 5,
+              .log_entries = 3,
+              .rows = 15,
+              .row_writes = 18,
+              .row_bytes = 2'620,
+              .log_bytes = 1'460});
 }
 
 }  // namespace resalehub::testing
