@@ -9,6 +9,7 @@ add_library(resalehub_base STATIC
   message_pack.cpp
   message_pack_json.cpp
   money.cpp
+  packing/compact_form.cpp
   ports.cpp
   problem.cpp
   schema.cpp

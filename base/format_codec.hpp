@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "base/data_format.hpp"
 #include "base/json.hpp"
@@ -20,6 +21,12 @@ inline bool is_json_object(std::string_view bytes) { return bytes.starts_with('{
 template <class T>
 std::string encode_in_format(const T& value, std::uint32_t format) {
   return has_typed_replies(format) ? packed(value) : to_json(value);
+}
+
+/// Returns the value to store for a packed row: its compact form, if the cluster can read that.
+inline std::string row_in_format(std::string packed_row, std::uint32_t format) {
+  if (!has_compact_rows(format)) return packed_row;
+  return to_compact_form(std::move(packed_row));
 }
 
 /// Fails with `internal` if the bytes are no packed T.

@@ -35,6 +35,15 @@ std::string packed(const T& value) {
 template <class Variant, class Alternative>
 std::string packed_as(const Alternative& value);
 
+/// MessagePack never uses this byte, with which the compact form starts.
+inline constexpr char compact_marker = '\xC1';
+/// Returns packed bytes in the compact form for stored rows (packing/compact_form.cpp), which
+/// `unpack` reads as well. The first occurrence of an id or of a text is stored as it is.
+std::string to_compact_form(std::string packed_bytes);
+/// If `bytes` are in the compact form, writes the exact packed bytes to `buffer` and makes `bytes`
+/// refer to them. Returns false if the compact form is damaged.
+[[nodiscard]] bool expand_compact_form(std::string_view& bytes, std::string& buffer);
+
 /// Decodes `bytes` into `value`. Returns false when the bytes are damaged or encode another type;
 /// `value` is then unspecified. Lengths in the input are checked against its size, so that damaged
 /// bytes cannot cause a huge allocation.

@@ -321,6 +321,8 @@ std::string packed_as(const Alternative& value) {
 
 template <class T>
 bool unpack(std::string_view bytes, T& value) {
+  std::string buffer;
+  if (!expand_compact_form(bytes, buffer)) return false;
   packing::message_pack_reader in{bytes};
   return packing::take_value(in, value) && in.at_end();
 }

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "base/json_write.hpp"
-#include "base/message_pack_bytes.hpp"
+#include "base/message_pack.hpp"
 #include "base/text.hpp"
 
 namespace resalehub {
@@ -164,6 +164,8 @@ class json_printer {
 std::optional<std::string> message_pack_as_json(std::string_view bytes,
                                                 std::span<const std::string_view> hidden) {
   std::string out;
+  std::string buffer;
+  if (!expand_compact_form(bytes, buffer)) return std::nullopt;
   message_pack_reader in{bytes};
   if (!json_printer{out, hidden}.print_value(in, depth_max) || !in.at_end()) return std::nullopt;
   return out;

@@ -29,7 +29,7 @@ FOLDERS = [
     "app",
 ]
 # Their subfolders have no order among themselves.
-ONE_COMPONENT = r"(actors/runtime|gateway/providers|app)/"
+ONE_COMPONENT = r"(base|actors/runtime|gateway/providers|app)/"
 FILES_MAX = 50  # in one folder
 OUTSIDE = r"tests/|bench/"  # may include anything
 RULES_OF_ENTITIES = r"actors/(?!runtime/)|cluster/placement/"

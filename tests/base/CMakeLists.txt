@@ -1,5 +1,6 @@
 resalehub_test(base
   bounded_test.cpp
+  compact_form_test.cpp
   described_test.cpp
   id_test.cpp
   format_codec_test.cpp

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/runtime/stored_rows.hpp"
 #include "base/message_pack.hpp"
 #include "cluster/raft/raft_group.hpp"
 #include "storage/big_endian.hpp"
@@ -86,9 +87,10 @@ class watched_applier final : public inline_applier {
 class log_checker::event_counter final : public write_visitor {
  public:
   explicit event_counter(version_table& versions) : versions_(versions) {}
-  void put(family where, std::string_view key, std::string_view) override {
+  void put(family where, std::string_view key, std::string_view row) override {
     if (where != family::events) return;
-    const auto version = big_endian_at<std::uint64_t>(key, key.size() - version_bytes);
+    auto version = big_endian_at<std::uint64_t>(key, key.size() - version_bytes);
+    if (version == first_row_version) version = decode_commits(key, row).back().version;
     key.remove_suffix(version_bytes);
     key.remove_prefix(sizeof(keys::partition_number));
     auto found = versions_.find(key);

@@ -62,7 +62,7 @@ class backup_workload final : public client_workload {
     const user_id person{static_cast<slot_number>(random_.below(slots_max)),
                          derive_ulid("person in a backup", key)};
     const auto id = vacation::derive_id(person);
-    const auto row = keys::entity_record_key(0, id).substr(sizeof(keys::partition_number));
+    const auto row = keys::event_key(0, id, 1).substr(sizeof(keys::partition_number));
     requested_.push_back(row);
     send(command_of<vacation::command>(id, person, vacation::start{}, key),
          [this, client, row](const client_response& response) {
@@ -113,7 +113,7 @@ class backup_workload final : public client_workload {
   bool has_row(const std::string& key_in_partition) const {
     return std::ranges::any_of(backup_->rows, [&](const auto& entry) {
       return entry.second.contains(
-          {family::records, keys::partition_prefix(entry.first) + key_in_partition});
+          {family::events, keys::partition_prefix(entry.first) + key_in_partition});
     });
   }
 

@@ -206,13 +206,14 @@ class room_workload final : public client_workload {
     std::vector<std::string> events;
     const auto from = keys::event_key(partition, one.id, 0);
     const auto to = keys::event_key(partition, one.id, UINT64_MAX);
-    store.scan({family::events, from, to}, [&](std::string_view, std::string_view bytes) {
-      for (const auto& each : decode_commit(bytes).events) {
-        room::event e;
-        if (!unpack(each, e)) continue;
-        if (const auto* p = std::get_if<room::posted>(&e))
-          events.push_back(summary_of(p->id, p->seq, p->sender));
-      }
+    store.scan({family::events, from, to}, [&](std::string_view key, std::string_view bytes) {
+      for (const auto& commit : decode_commits(key, bytes))
+        for (const auto& each : commit.events) {
+          room::event e;
+          if (!unpack(each, e)) continue;
+          if (const auto* p = std::get_if<room::posted>(&e))
+            events.push_back(summary_of(p->id, p->seq, p->sender));
+        }
       return true;
     });
     std::vector<std::string> rows;
