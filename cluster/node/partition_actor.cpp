@@ -69,47 +69,46 @@ caf::behavior partition_actor::make_behavior() {
     host_.on_actor_down(message.source);
     request_flush();
   });
-  caf::message_handler own{
-      [this](request_envelope& request) {
-        node_.partition_queues[number_].fetch_sub(1, std::memory_order_relaxed);
-        accept(std::move(request));
-        request_flush();
-      },
-      [this](entity_response& response) {
-        host_.on_entity_response(std::move(response));
-        propose_batch_if_full();
-        request_flush();
-      },
-      [this](scan& request) {
-        node_.partition_queues[number_].fetch_sub(1, std::memory_order_relaxed);
-        accept(std::move(request));
-        request_flush();
-      },
-      [this](partition_flush) {
-        flush_requested_ = false;
-        flush();
-      },
-      [this](const durable_append_notice& append) {
-        replica_.on_append_durable(append.ready);
-        flush();
-      },
-      [this](const applied_notice& notice) {
-        replica_.on_applied(notice);
-        request_flush();
-      },
-      [this](finished_read& read) {
-        read.deliver();
-        request_flush();
-      },
-      [this](partition_tick) { tick(); },
-      [this](std::vector<response_envelope>& answers) {
-        host_.on_delivery_results(std::move(answers));
-        request_flush();
-      },
-      [this](external_call_result& answer) {
-        host_.on_delivery_results(std::move(answer));
-        request_flush();
-      }};
+  caf::message_handler own{[this](request_envelope& request) {
+                             if (waves_.start_or_hold(request)) take_from_queue(std::move(request));
+                             request_flush();
+                           },
+                           [this](entity_response& response) {
+                             host_.on_entity_response(std::move(response));
+                             propose_batch_if_full();
+                             request_flush();
+                           },
+                           [this](scan& request) {
+                             node_.partition_queues[number_].fetch_sub(1,
+                                                                       std::memory_order_relaxed);
+                             accept(std::move(request));
+                             request_flush();
+                           },
+                           [this](partition_flush) {
+                             flush_requested_ = false;
+                             flush();
+                           },
+                           [this](const durable_append_notice& append) {
+                             replica_.on_append_durable(append.ready);
+                             flush();
+                           },
+                           [this](const applied_notice& notice) {
+                             replica_.on_applied(notice);
+                             request_flush();
+                           },
+                           [this](finished_read& read) {
+                             read.deliver();
+                             request_flush();
+                           },
+                           [this](partition_tick) { tick(); },
+                           [this](std::vector<response_envelope>& answers) {
+                             host_.on_delivery_results(std::move(answers));
+                             request_flush();
+                           },
+                           [this](external_call_result& answer) {
+                             host_.on_delivery_results(std::move(answer));
+                             request_flush();
+                           }};
   return own.or_else(raft_behavior());
 }
 
@@ -152,12 +151,24 @@ caf::message_handler partition_actor::raft_behavior() {
 }
 
 void partition_actor::on_exit() {
+  const problem stopping{code::shard_unavailable, "this node is stopping"};
   backup_.cancel();
-  host_.stop_leading({code::shard_unavailable, "this node is stopping"});
+  while (waves_.has_waiting_commands())
+    waves_.start_next_wave([&](const request_envelope& request) { refuse(request, stopping); });
+  host_.stop_leading(stopping);
   host_.deliver_responses();
 }
 
 // -- requests -------------------------------------------------------------------------------------
+
+void partition_actor::take_from_queue(request_envelope request) {
+  node_.partition_queues[number_].fetch_sub(1, std::memory_order_relaxed);
+  accept(std::move(request));
+}
+
+void partition_actor::start_next_wave() {
+  waves_.start_next_wave([this](request_envelope request) { take_from_queue(std::move(request)); });
+}
 
 /// If this node leads the partition, the entity host decides the request
 /// (entity_host::accept_request). While this node takes over or hands over the leadership, the
@@ -253,7 +264,7 @@ void partition_actor::advance_move() {
   if (map_version_ != node_.map.version()) {
     const auto map = node_.map.current();
     map_version_ = map->version;
-    host_.set_memory_budget(node_.options.entities_memory_bytes / map->ranges.size());
+    host_.set_memory_budget(node_.options.entities_memory_bytes / map->used_count());
     if (!map->move || map->move->source != number_) sender_.reset();
     else if (!sender_ || sender_->move_version() != map->move->version)
       sender_.emplace(*map->move, replica_.term(), host_, node_, read_ports_of(node_, number_));
@@ -267,9 +278,11 @@ void partition_actor::advance_move() {
 
 void partition_actor::tick() {
   if (ticks_without_work_ < node_.options.raft.election_ticks) ++ticks_without_work_;
+  replica_.set_log_tail_bytes_max(node_.options.log_tail_bytes_max / node_.map.count());
   is_proof_running_ = false;
   replica_.tick();
   host_.tick();
+  while (waves_.has_waiting_commands()) start_next_wave();  // a slow entity must not hold them up
   if (sender_) sender_->tick();
   retry_switching_requests();
   backup_.tick(node_.ports.clock->steady_now());
@@ -308,6 +321,10 @@ void partition_actor::flush() {
   }
   if (!replica_.is_leader()) handover_.reset();
   if (accepts_requests() || !replica_.is_leader() || !may_hold(0)) process_queued_requests();
+  for (bool has_more = true; has_more && !host_.is_deciding();) {
+    start_next_wave();
+    has_more = waves_.has_waiting_commands();
+  }
   node_.readable[number_].store(replica_.can_serve_scans(), std::memory_order_relaxed);
   host_.deliver_responses();
   report_idleness();
@@ -429,7 +446,9 @@ void partition_actor::on_leader_changed(const leader_hint& now) {
 /// Carries out a command of the controller (controller_actor::send_replica_command).
 void partition_actor::execute_replica_command(const replica_command& command) {
   switch (command.kind) {
-    case replica_command_kind::change: replica_.change_members(command); break;
+    case replica_command_kind::change:
+      replica_.change_members(command, node_.cluster_format);
+      break;
     case replica_command_kind::lead:
       if (!host_.is_leading() || handover_ || command.to == replica_.member()) return;
       if (!replica_.members().is_voter(command.to)) return;

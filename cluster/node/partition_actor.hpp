@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "actors/runtime/host/entity_host.hpp"
+#include "cluster/node/command_waves.hpp"
 #include "cluster/node/idle_partitions.hpp"
 #include "cluster/node/node_context.hpp"
 #include "cluster/node/partition_backup.hpp"
@@ -92,6 +93,8 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   };
 
   caf::message_handler raft_behavior();
+  void take_from_queue(request_envelope request);
+  void start_next_wave();
   void accept(request_envelope request);
   void accept(scan request);
   void process_queued_requests();
@@ -155,6 +158,7 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   stored_log stored_;
   replica replica_;
   entity_host host_;
+  command_waves waves_;
   partition_backup backup_;
   slot_receiver receiver_;
   std::optional<slot_sender> sender_;  ///< set while this node leads the source of a move

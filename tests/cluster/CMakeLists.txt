@@ -1,5 +1,6 @@
 resalehub_test(cluster
   node/idle_partitions_test.cpp
+  node/command_waves_test.cpp
   node/request_forwarder_test.cpp
   node/settings_follower_test.cpp
   raft/raft_group_test.cpp
