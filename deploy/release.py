@@ -29,7 +29,9 @@ def dependencies(package):
     shared = [one.split()[0] for one in run("dpkg-deb", "--field", package, "Depends").split(",")]
     boost = run("dpkg-query", "--search", "/usr/include/boost/version.hpp").partition(":")[0]
     header_only = [boost, "nlohmann-json3-dev", "libcli11-dev", "libtomlplusplus-dev"]
-    for name in shared + header_only:
+    # The static library is the same code as this shared one, by whose name scanners know it.
+    rocksdb = run("dpkg-query", "--search", "librocksdb.so.*").partition(":")[0]
+    for name in shared + header_only + [rocksdb]:
         yield "deb/debian", name, run("dpkg-query", "--show", "--showformat=${Version}", name)
 
 

@@ -23,4 +23,8 @@ add_library(resalehub_storage STATIC
   write_ahead_check.cpp
   write_list.cpp
 )
-target_link_libraries(resalehub_storage PUBLIC resalehub_config rocksdb lz4)
+# RocksDB reads a thread-local variable for each comparison of keys, which is slow in a shared
+# library. Tests need the shared one to replace some of its functions, and sanitizers to suppress it.
+set(is_static $<AND:$<STREQUAL:$<TARGET_PROPERTY:NAME>,resalehub>,$<NOT:$<BOOL:${RESALEHUB_SANITIZE}>>>)
+target_link_libraries(resalehub_storage PUBLIC resalehub_config
+  "$<IF:${is_static},-l:librocksdb.a;snappy;z;bz2;zstd,rocksdb>" lz4)

@@ -47,22 +47,30 @@ class apply_work_processor {
 
   void run(std::vector<apply_work>& queued) {
     sync_requested_ = false;
+    const bool syncs_first =
+        has_bug(bug::synced_before_round) && unsynced_bytes_ + waiting_bytes_ >= sync_every_bytes_;
+    if (syncs_first) store_.sync();
     for (auto& work : queued) std::visit([this](auto& one) { process(one); }, work);
     finish_round();
     for (const auto& then : std::exchange(after_round_, {})) then();
+    if (syncs_first) report_sync();
     if (sync_requested_ || unsynced_bytes_ >= sync_every_bytes_) sync();
   }
 
   void sync() {
     if (unsynced_.empty()) return;
-    if (!has_bug(bug::synced_before_round)) store_.sync();
-    unsynced_bytes_ = 0;
-    for (auto& [partition, notice] : unsynced_) notice.state_synced = true;
-    report_progress(unsynced_);
+    store_.sync();
+    report_sync();
   }
 
  private:
   using notice_map = std::map<keys::partition_number, applied_notice>;
+
+  void report_sync() {
+    unsynced_bytes_ = 0;
+    for (auto& [partition, notice] : unsynced_) notice.state_synced = true;
+    report_progress(unsynced_);
+  }
 
   /// Only collects the entries. apply_pending_entries() then writes them in one batch.
   void process(committed_entries& entries) { pending_entries_.push_back(std::move(entries)); }
@@ -98,7 +106,6 @@ class apply_work_processor {
 
   void apply_pending_entries() {
     if (pending_entries_.empty()) return;
-    if (has_bug(bug::synced_before_round)) store_.sync();
     store_.apply(pending_entries_);
     for (const auto& entries : pending_entries_) {
       record_progress(entries.partition);

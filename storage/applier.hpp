@@ -6,7 +6,7 @@
 ///
 /// Large rounds are cheaper, so entries wait until `round_interval` has passed since the previous
 /// round, or until `round_bytes` wait. Whoever needs their rows sooner calls `hurry`
-/// (docs/internals/decisions/0031-rows-are-applied-in-large-rounds.md).
+/// (docs/internals/decisions/0030-rows-are-applied-in-large-rounds.md).
 ///
 /// All functions of `applier` may be called from any thread and never wait for the disk. The
 /// submissions of one partition are applied in their order.

@@ -41,20 +41,19 @@ class work_queue {
 
   /// Waits until there is work and moves all of it to `taken`, whose old contents are dropped and
   /// whose memory is reused. Returns false if the queue is closed and empty. Work that is not
-  /// urgent is taken no sooner than `interval` after the previous call has returned.
+  /// urgent is taken no sooner than `interval` after this call.
   bool take(std::vector<Work>& taken, std::chrono::milliseconds interval = {}) {
     taken.clear();
     std::unique_lock lock(mutex_);
+    if (interval.count() > 0)
+      wake_.wait_for(lock, interval, [this] { return has_urgent_work_ || closed_; });
     wake_.wait(lock, [this] { return !queue_.empty() || closed_; });
-    wake_.wait_until(lock, taken_at_ + interval, [this] { return has_urgent_work_ || closed_; });
-    taken_at_ = std::chrono::steady_clock::now();
     has_urgent_work_ = false;
     std::swap(taken, queue_);
     return !taken.empty();
   }
 
  private:
-  std::chrono::steady_clock::time_point taken_at_;
   std::mutex mutex_;
   std::condition_variable wake_;
   std::vector<Work> queue_;

@@ -36,7 +36,12 @@ install -D -t $root/DEBIAN debian/postinst debian/prerm
 echo /etc/resalehub/node.toml >$root/DEBIAN/conffiles
 /usr/bin/python3 "$checkout/deploy/debian/shared_files.py" $root/usr/share
 gzip -9n <debian/changelog >$documents/changelog.gz
-echo "Copyright 2026 Resale Hub" >$documents/copyright
+cat >$documents/copyright <<END
+Copyright 2026 Resale Hub
+
+The program contains RocksDB, copyright Facebook, Inc. and the LevelDB authors, under the Apache
+License 2.0: see /usr/share/common-licenses/Apache-2.0.
+END
 dpkg-shlibdeps --warnings=0 $root/usr/bin/resalehub
-dpkg-gencontrol
+dpkg-gencontrol -DBuilt-Using="rocksdb (= $(dpkg-query -Wf '${source:Version}' librocksdb-dev))"
 dpkg-deb --root-owner-group -Zgzip -z6 --build $root "$output"
