@@ -129,7 +129,9 @@ thread_counts thread_counts_of(const options& set) {
   };
   const bool has_replicas = *set.node_role != "gateway";
   const bool has_clients = *set.node_role != "data";
-  const auto cores_of_loops = has_replicas ? cores / 3 : 2 * cores / 3;
+  // A read spends most of its time on its loop, so one loop would leave the second core idle.
+  const auto cores_of_loops =
+      std::max(has_replicas ? cores / 3 : 2 * cores / 3, std::min(cores, 2));
   return {.cores = cores,
           .workers = choose(set.cluster_workers, has_replicas ? cores / 2 : cores / 8),
           .loops = choose(set.http_threads, has_clients ? cores_of_loops : 1),

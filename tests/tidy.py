@@ -47,7 +47,10 @@ LIBRARIES = [
     (r"rust/workbook\.h", r"gateway/api/catalog/imports/workbook\.cpp"),
 ]
 SLOW_HEADERS = r"spdlog/|nlohmann/|rocksdb/|caf/all|toml\+\+/|CLI/|boost/beast\."
-MAY_LOCK = r"base/log\.|config/|storage/|cluster/network/|gateway/providers/|app/"
+MAY_LOCK = (r"base/log\.|config/|storage/|cluster/network/|gateway/providers/|app/"
+            # What all workers, all loops or all search threads of a node share.
+            r"|actors/runtime/actor_scheduler\.|gateway/auth/rate_limiter\."
+            r"|search/(dictionary|hit_cache|index_service|term_table)\.")
 COLUMNS_MAX = 100
 
 # -- reading ---------------------------------------------------------------------------------------

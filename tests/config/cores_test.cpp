@@ -93,7 +93,8 @@ TEST_CASE("threads follow the cores and the role, unless their number is set") {
   using counts = std::vector<int>;
   CHECK(counts_with({}) == counts{1, 1, 1});
   for (const auto* role : {"all", "gateway", "data"})
-    CHECK(counts_with({{"node.cores", "2"}, {"node.role", role}}) == counts{1, 1, 1});
+    CHECK(counts_with({{"node.cores", "2"}, {"node.role", role}}) ==
+          counts{1, role == std::string_view{"data"} ? 1 : 2, 1});
   CHECK(counts_with({{"node.cores", "8"}}) == counts{4, 2, 2});
   CHECK(counts_with({{"node.cores", "32"}}) == counts{16, 10, 8});
   CHECK(counts_with({{"node.cores", "4096"}}) == counts{32, 32, 32});
