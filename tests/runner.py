@@ -37,21 +37,25 @@ JOB_SECONDS_MAX_SANITIZED = 3600
 SIMULATED_SEEDS = 200  # on two cores: two to four minutes; `./test sim --seeds N` runs more
 SIMULATED_SEEDS_SANITIZED = 100  # a run takes ten times as long
 SPLIT_SEEDS = 12  # with splits and merges; `./test sim --splits --seeds 1000` is the full check
+RESIZING_SEEDS = 12  # with automatic splits and merges; the full check has 5,000 seeds
 FEE_SEEDS = 30  # with changing fee rules; the full check has 2,000 seeds
+STRAGGLER_SEEDS = 4  # with late syncs and late responses
 FIELD_SEEDS = 12  # with field filters in searches
 SEARCH_AID_SEEDS = 10  # with places, and searches that found nothing
 DEADLINE_SEEDS = 30  # with wrong clocks; the full check has 1,000 seeds
 # Variants of base/bugs.inc that fail within a few seeds.
 # docs/internals/simulation.md has all of them.
-BROKEN_VARIANTS = ["log_unsynced", "state_unsynced", "hard_state_dropped", "acknowledged_unsynced",
-                   "answered_before_commit", "idempotency_records_ignored",
-                   "cut_chain_forgotten"]
-BROKEN_MONEY_VARIANTS = ["transfer_repeated",
-                         "refund_counted_twice", "earning_claimed_twice", "late_success_ignored",
-                         "claims_ignored", "webhook_lost"]
-BROKEN_VARIANT_WORKLOADS = {"clock_unguarded": "deadlines", "reads_unconfirmed": "registers",
-                            "fee_posted_twice": "purchases", "immediate_capture_kept": "purchases",
-                            "backup_misses_erasures": "backups,timers"}
+BROKEN_VARIANTS = {
+    "logs": ["log_unsynced", "state_unsynced", "hard_state_dropped", "acknowledged_unsynced",
+             "synced_before_round"],
+    "requests": ["answered_before_commit", "idempotency_records_ignored", "cut_chain_forgotten",
+                 "reads_unconfirmed", "list_misses_waiting_rows"],
+    "money": ["transfer_repeated", "refund_counted_twice", "earning_claimed_twice",
+              "late_success_ignored", "claims_ignored", "webhook_lost"],
+    "books": ["fee_posted_twice", "immediate_capture_kept"],
+    "operations": ["clock_unguarded", "backup_misses_erasures"],
+    "splits": ["move_misses_writes", "feed_barrier_ignored"],
+}
 BROKEN_SEEDS_MAX = 100
 NOTHING_COLLECTED = 5  # pytest's exit status if no test matches
 CATCH_NOTHING_RUN = (2, 4)  # the exit statuses of Catch2 3 if no test matches, or all are skipped
@@ -269,6 +273,9 @@ def simulation_jobs(folder, sanitizer, name, output):
     command = [str(program), "--splits", "--seeds", str(SPLIT_SEEDS),
                "--jobs", str(os.cpu_count() or 1)]
     yield Job("simulated splits", command, output / "splits.none", parse_simulation)
+    command = [str(program), "--resizing", "--seeds", str(RESIZING_SEEDS),
+               "--jobs", str(os.cpu_count() or 1)]
+    yield Job("simulated resizing", command, output / "resizing.none", parse_simulation)
     command = [str(program), "--workloads", "deadlines", "--seeds", str(DEADLINE_SEEDS),
                "--jobs", str(os.cpu_count() or 1)]
     yield Job("simulated wrong clocks", command, output / "deadlines.none", parse_simulation)
@@ -281,6 +288,8 @@ def simulation_jobs(folder, sanitizer, name, output):
     command = [str(program), "--workloads", "fees", "--seeds", str(FEE_SEEDS),
                "--jobs", str(os.cpu_count() or 1)]
     yield Job("simulated fees", command, output / "fees.none", parse_simulation)
+    command = [str(program), "--workloads", "stragglers", "--seeds", str(STRAGGLER_SEEDS)]
+    yield Job("simulated stragglers", command, output / "stragglers.none", parse_simulation)
 
 
 def broken_jobs(folder, sanitizer, name, output):
@@ -289,19 +298,9 @@ def broken_jobs(folder, sanitizer, name, output):
     program = ROOT / folder / "tests" / "simulation" / "simulation_breakable"
     if sanitizer or not program.exists() or name not in ("", "broken", "simulation"):
         return
-    command = [str(program), "--broken", ",".join(BROKEN_VARIANTS),
-               "--seeds", str(BROKEN_SEEDS_MAX)]
-    yield Job("broken variants", command, output / "broken.none", parse_simulation)
-    command = [str(program), "--broken", ",".join(BROKEN_MONEY_VARIANTS),
-               "--workloads", "histories", "--seeds", str(BROKEN_SEEDS_MAX)]
-    yield Job("broken money variants", command, output / "broken-money.none", parse_simulation)
-    for variant, workload in BROKEN_VARIANT_WORKLOADS.items():
-        command = [str(program), "--broken", variant, "--workloads", workload,
-                   "--seeds", str(BROKEN_SEEDS_MAX)]
-        yield Job(variant, command, output / f"{variant}.none", parse_simulation)
-    command = [str(program), "--broken", "move_misses_writes,feed_barrier_ignored", "--splits",
-               "--workloads", "registers", "--seeds", str(BROKEN_SEEDS_MAX)]
-    yield Job("broken split variants", command, output / "broken-split.none", parse_simulation)
+    for group, variants in BROKEN_VARIANTS.items():
+        command = [str(program), "--broken", ",".join(variants), "--seeds", str(BROKEN_SEEDS_MAX)]
+        yield Job(f"broken {group}", command, output / f"broken-{group}.none", parse_simulation)
 
 
 # -- skipped tests ---------------------------------------------------------------------------------

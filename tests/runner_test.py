@@ -89,11 +89,12 @@ def test_broken_variants_run_where_the_program_supports_them(tmp_path):
     program = tmp_path / "tests" / "simulation" / "simulation_breakable"
     program.parent.mkdir(parents=True)
     program.touch()
-    assert len(list(runner.broken_jobs(tmp_path, "", "", tmp_path))) == 8
+    assert len(list(runner.broken_jobs(tmp_path, "", "", tmp_path))) == len(runner.BROKEN_VARIANTS)
     assert list(runner.broken_jobs(tmp_path, "", "money", tmp_path)) == []
     assert list(runner.broken_jobs(tmp_path, "address", "", tmp_path)) == []
     table = (runner.ROOT / "base" / "bugs.inc").read_text()
-    assert all(f"RESALEHUB_BUG({one}," in table for one in runner.BROKEN_VARIANTS)
+    assert all(f"RESALEHUB_BUG({one}," in table
+               for group in runner.BROKEN_VARIANTS.values() for one in group)
 
 
 def test_nothing_is_simulated_without_a_simulation_program(tmp_path):

@@ -108,6 +108,11 @@ run_result run(run_options options, schedule faults, trace& log) {
     std::erase_if(faults,
                   [](const fault& one) { return class_of(one.kind) == fault_class::clocks; });
   }
+  if (std::ranges::count(options.workloads, "stragglers") > 0) {
+    options.machines = 3;
+    options.limits = size_limits::small;
+    faults.clear();
+  }
   simulated_cluster cluster(options, log, kinds);
   if (!cluster.start_cluster()) cluster.report_violation("L1", "the cluster does not start");
   std::vector<running_workload> work;

@@ -56,6 +56,42 @@ bool needs_splits(bug which) {
          which == bug::moved_slots_unchecked;
 }
 
+/// Returns the workloads that expose a variant, or none if those of the seeds do so soon enough.
+std::vector<std::string> workloads_for(bug which) {
+  using enum bug;
+  switch (which) {
+    case synced_before_round:
+    case reads_unconfirmed:
+    case retired_member_returns: return {"registers"};
+    case move_misses_writes:
+    case feed_barrier_ignored: return {"registers", "splits"};
+    case stale_append_counted:
+    case tickets_reused: return {"stragglers"};
+    case clock_unguarded: return {"deadlines"};
+    case backup_misses_erasures: return {"backups", "timers"};
+    case list_misses_waiting_rows:
+    case listed_before_applied: return {"lists"};
+    case index_row_not_deleted:
+    case search_ignores_erasures: return {"searches"};
+    case timer_early:
+    case timer_twice: return {"timers"};
+    case fan_out_not_retried:
+    case feed_duplicates_appended: return {"feed"};
+    case version_unchecked: return {"carts"};
+    case erased_entity_stays_loaded: return {"erasures"};
+    case fee_posted_twice:
+    case immediate_capture_kept: return {"purchases"};
+    case transfer_repeated:
+    case refund_counted_twice:
+    case earning_claimed_twice:
+    case late_success_ignored:
+    case reservation_released_twice:
+    case claims_ignored:
+    case webhook_lost: return {"histories"};
+    default: return {};
+  }
+}
+
 class variant_runner {
  public:
   variant_runner(const scenario& what, const seed_plan& plan) : what_(what), plan_(plan) {}
@@ -70,9 +106,10 @@ class variant_runner {
       what.options = [](std::uint64_t seed) {
         return with_splits(linked_scenario().options(seed));
       };
+    const auto workloads = plan_.workloads.empty() ? workloads_for(row.which) : plan_.workloads;
     for (std::uint64_t tried = 1; tried <= plan_.seeds; ++tried) {
       auto one = draw_job(what, plan_.from + tried - 1);
-      if (!plan_.workloads.empty()) one.options.workloads = plan_.workloads;
+      if (!workloads.empty()) one.options.workloads = workloads;
       const auto broken = run(one, row.which);
       if (!broken || run(one, bug::none)) continue;  // this seed also fails without the variant
       std::fprintf(plan_.out, "| %s | %s | %s | %" PRIu64 " | %.0f |\n", row.name.data(),

@@ -38,6 +38,7 @@ class list_workload final : public client_workload {
                           derive_ulid("walked seller", std::to_string(client))});
     for (const auto each : classes_that_delay)
       if (cluster.options().has(each)) lag_ns_ = lag_ns_max_with_faults;
+    if (cluster.machines() == 1) lag_ns_ = 0;
   }
 
   void check() override {
@@ -132,6 +133,8 @@ class list_workload final : public client_workload {
              report_violation("A1", "a listing's change was " + describe_outcome(response));
            if (response && *response)
              one.phase = after, one.since = cluster_.time().now(), one.uncertain = false;
+           // Some sellers look at once, while the rows may still wait for the applier.
+           if (id.unique[14] % 4 == 0 && !stopped()) return begin_walk(client);
            schedule_next(client);
          });
   }
