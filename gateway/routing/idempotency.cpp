@@ -1,11 +1,22 @@
 #include "gateway/routing/idempotency.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace resalehub {
 namespace {
 
 constexpr std::size_t key_size_max = 255;
+
+/// Optional fields that a route with an idempotency key has got after its first release. They stay
+/// here, because later versions have stored fingerprints without them, too.
+constexpr std::pair<std::string_view, std::string_view> newer_fields[] = {
+    {"/v1/admin/legal", "others"}, {"/v1/auth/signup", "time_zone"},
+    {"/v1/checkouts", "address"},  {"/v1/checkouts", "buyer_price"},
+    {"/v1/checkouts", "complete"}, {"/v1/checkouts", "shipments"},
+    {"/v1/listings", "country"},   {"/v1/listings", "fields"},
+    {"/v1/refunds", "shipping"},
+};
 
 }  // namespace
 
@@ -31,6 +42,16 @@ request_id idempotent_request_id_of(const idempotency_scope& scope, std::string_
   operation += ' ';
   operation += scope.pattern;
   return derive_request_id(caller, operation, scope.path, key);
+}
+
+std::string without_unset_newer_fields(std::string_view pattern, std::string canonical_body) {
+  for (const auto& [route, field] : newer_fields) {
+    if (route != pattern) continue;
+    const auto unset = ",\"" + std::string(field) + "\":null";  // a text would escape the quotes
+    if (const auto at = canonical_body.find(unset); at != std::string::npos)
+      canonical_body.erase(at, unset.size());
+  }
+  return canonical_body;
 }
 
 std::uint64_t body_fingerprint_of(const secret_key& key, std::string_view canonical_body) {

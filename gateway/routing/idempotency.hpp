@@ -28,6 +28,10 @@ struct idempotency_scope {
 };
 request_id idempotent_request_id_of(const idempotency_scope& scope, std::string_view key);
 
+/// Removes from the canonical body of a route those unset fields that the previous version lacks,
+/// so that a retry after an upgrade has the fingerprint of its first attempt.
+std::string without_unset_newer_fields(std::string_view pattern, std::string canonical_body);
+
 /// Hashes a canonical body with a secret key, because the body may contain a password. Never
 /// returns 0, which stands for "no body".
 std::uint64_t body_fingerprint_of(const secret_key& key, std::string_view canonical_body);

@@ -124,8 +124,10 @@ std::optional<problem> parse_json_body(request_context& context) {
   TRY(parsed, type->read(body));
   context.parsed_body = std::move(parsed);
   if (context.row.key == idempotency_key_rule::required)
-    context.fingerprint = body_fingerprint_of(context.services().keys.fingerprint,
-                                              type->canonical(context.parsed_body.get()));
+    context.fingerprint =
+        body_fingerprint_of(context.services().keys.fingerprint,
+                            without_unset_newer_fields(context.row.at.pattern,
+                                                       type->canonical(context.parsed_body.get())));
   return std::nullopt;
 }
 

@@ -145,6 +145,24 @@ def operations_of(document):
             for method, operation in row.items() if method in METHODS}
 
 
+def keyed_body_fields(document):
+    """Returns each operation with an idempotency key, with the places of all fields of its body."""
+    def places_in(schema, place, parents):
+        if not any(schema is one for one in parents):
+            for alternative in SchemaComparison.by_type(document, schema).values():
+                for name, inner in parts_of(alternative).items():
+                    yield place + name
+                    yield from places_in(inner, place + name, (*parents, schema))
+
+    def body_of(operation):
+        content = operation.get("requestBody", {}).get("content", {})
+        return content.get("application/json", {}).get("schema", {})
+
+    return {name: set(places_in(body_of(one), "", ()))
+            for name, one in operations_of(document).items()
+            if any(given.get("name") == "Idempotency-Key" for given in one.get("parameters", []))}
+
+
 def api_changes(old_document, new_document):
     """Compares two OpenAPI documents."""
     schemas = SchemaComparison(old_document, new_document)

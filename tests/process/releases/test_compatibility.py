@@ -2,6 +2,7 @@
 
 import datetime
 import itertools
+import re
 import time
 
 import pytest
@@ -9,7 +10,7 @@ from standardwebhooks import Webhook
 
 from harness import books, compatibility, payouts, pictures, releases
 from harness.client import Client
-from harness.node import Node
+from harness.node import ROOT, Node
 from harness.receiver import Receiver
 from harness.shims import ShiftedClock
 from harness.story import PASSWORD, Market, Person
@@ -196,6 +197,20 @@ def test_the_backup_is_restored(release, stopped_node, tmp_path):
 def test_the_routes_are_compatible(release, node, listener):
     assert_no(compatibility.api_changes(release.interface["documents"][listener],
                                         releases.read_documents(node)[listener]))
+
+
+def test_new_fields_of_bodies_do_not_change_fingerprints(node):
+    previous = releases.Release((ROOT / "tests" / "previous_version").read_text()[:7])
+    old = compatibility.keyed_body_fields(previous.interface["documents"]["public"])
+    new = compatibility.keyed_body_fields(releases.read_documents(node)["public"])
+    source = (ROOT / "gateway" / "routing" / "idempotency.cpp").read_text()
+    listed = re.sub(r"\{\w+\}", "{}", source)
+    assert ".listing_id" in old["POST /v1/checkouts"]
+    for operation, places in old.items():
+        for place in new[operation] - places:
+            parent, _, field = place.rpartition(".")
+            if (parent in places or not parent) and field.isidentifier():
+                assert f'{{"{operation.split()[1]}", "{field}"}}' in listed
 
 
 def test_the_public_events_are_compatible(release, node):

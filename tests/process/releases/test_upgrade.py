@@ -152,13 +152,19 @@ def test_a_backup_of_the_previous_version_is_restored(previous, start_node, monk
     document.document_of(node.admin)  # before the restored node gives its own
     market = Market(node.http)
     buyer = market.person()
-    [order] = buyer.buy(market.seller().sell())["order_ids"]
+    seller = market.seller()
+    [order] = buyer.buy(seller.sell())["order_ids"]
+    keyed = [(seller, "/v1/listings", bicycle()),
+             (buyer, "/v1/checkouts", {"listing_id": seller.sell()["id"], "quantity": 1})]
+    made = [who.api.call("POST", path, body, "once").expect(201)["id"] for who, path, body in keyed]
     with monkeypatch.context() as patch:
         patch.setenv("RESALEHUB_BINARY", previous)
         backups.create(node)
     with backups.restore() as restored:
         Client(restored.http, buyer.api.token).get(f"/v1/orders/{order}").expect(200)
         releases.confirm_restore(restored)
+        assert made == [Client(restored.http, who.api.token).call("POST", path, body, "once")
+                        .expect(201)["id"] for who, path, body in keyed]
         current, newest = formats_of(restored)
         assert current == newest
         books.verify(restored.admin)
