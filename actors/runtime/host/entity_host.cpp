@@ -932,6 +932,7 @@ void entity_host::on_actor_down(const caf::actor_addr& actor) {
   const auto id = entities_.on_actor_down(actor);
   if (!id) return;
   log_event(log_level::error, "entity_failed", {{"entity", to_text(*id)}});
+  recent_commands_ = 0;  // this actor will never respond
   const auto now = ports_.clock->steady_now();
   breaker_.on_failure(*id, now);
   for (auto number : requests_.request_numbers_awaiting(*id)) {
