@@ -43,6 +43,10 @@ task<void> wait_for_time(request_context& context, instant time) {
 handler_result start_backup(request_context& context, const backup_start_body& body) {
   const auto& services = context.services();
   CO_TRY(cipher, backup_cipher::make(*services.options.set->backup_secret));
+  // This node's own view learns of the operator's choice only with the next roster.
+  auto read = context.make_request(controller_id(), request_mode::query,
+                                   packed_as<controller::query>(controller::read{}));
+  CO_TRY(record, unpack_answer<controller::view>(co_await context.send(std::move(read))));
   const auto at = body.at;
   if (at) co_await wait_for_time(context, *at - backup_pause_lead);
   const auto map = services.ports.partitions.current();
@@ -73,6 +77,7 @@ handler_result start_backup(request_context& context, const backup_start_body& b
       .market = view->market,
       .restore = view->restore,
       .running_since = moment - (services.ports.clock.steady_now() - view->started_at)};
+  if (const auto chosen = record.resizing.automatic) started.market.automatic_partitions = *chosen;
   for (std::size_t i = 0; i < paused.size(); ++i)
     if (backup_step resume{}; paused[i] && unpack(paused[i]->bytes, resume)) {
       started.log_indexes.push_back(resume.position);
