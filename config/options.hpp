@@ -164,7 +164,8 @@ struct options {
       0,
       {0, 256},
       "Threads that serve the connections of the public listener and the admin listener. 0: a "
-      "third of node.cores, from 1 to 32; two thirds on a gateway node, and 1 on a data node."};
+      "third of node.cores, at most 32, and at least 2 from two cores on; two thirds on a gateway "
+      "node, and 1 on a data node."};
   option<std::vector<std::string>> http_origins{
       all,
       "http.origins",
