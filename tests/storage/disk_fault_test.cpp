@@ -150,7 +150,7 @@ TEST_CASE("a full disk ends the node before an acknowledgement; free space recov
           "[fault]") {
   const storage_failures_throw handler;
   int ended = 0;
-  for (std::uint64_t seed = 1; seed <= 30; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 33; ++seed) {
     INFO("seed " << seed);
     checked_node node(seed);
     REQUIRE(node.open() == outcome::right);

@@ -1,6 +1,7 @@
 """The shop scales and converts photos before it sends them, and shows them in a gallery."""
 
 import pathlib
+import time
 
 import pytest
 from PIL import Image
@@ -123,15 +124,18 @@ def listing_path(market):
 
 
 def touch(page, *fingers):
-    """Moves each finger from its first point to its second."""
-    session, steps = page.context.new_cdp_session(page), 10
+    """Moves each finger from its first point to its second, and rests before it lifts them, so
+    that nothing is flung. The events bring their times, which a busy machine would distort."""
+    session, steps, began = page.context.new_cdp_session(page), 10, time.time() - 0.5
     for step in range(steps + 1):
         points = [{"id": number, "x": x + (to_x - x) * step / steps,
                    "y": y + (to_y - y) * step / steps}
                   for number, ((x, y), (to_x, to_y)) in enumerate(fingers)]
         session.send("Input.dispatchTouchEvent",
-                     {"type": "touchMove" if step else "touchStart", "touchPoints": points})
-    session.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
+                     {"type": "touchMove" if step else "touchStart", "touchPoints": points,
+                      "timestamp": began + 0.02 * step})
+    session.send("Input.dispatchTouchEvent",
+                 {"type": "touchEnd", "touchPoints": [], "timestamp": began + 0.5})
 
 
 def open_gallery(browse, path, **options):

@@ -73,7 +73,7 @@ def test_buy_return_and_refund(browse, market):
     expect(fact(buyer, "Paid back")).to_have_text("-€45.00")
     expect(fact(seller, "You earn")).to_have_text("€0.00")
     link(buyer, "Blue bicycle").click()
-    expect(button(buyer, "Buy now")).to_be_enabled()
+    expect(button(buyer, "Buy now · €45.00")).to_be_enabled()
 
 
 def test_the_buyer_releases_held_money_after_a_refund_of_one_piece(browse):
