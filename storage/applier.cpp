@@ -163,7 +163,8 @@ class queueing_applier : public Interface {
       : round_(store, sync_every_bytes, std::move(applied)) {}
 
   void submit(committed_entries entries) override {
-    const bool is_urgent = round_.count_waiting(entries) || entries.members;
+    const bool is_urgent =
+        round_.count_waiting(entries) || entries.members || has_reader_.exchange(false);
     queue_.add(std::move(entries), is_urgent);
   }
   void submit(snapshot_chunk chunk) override { queue_.add(std::move(chunk)); }
@@ -171,6 +172,7 @@ class queueing_applier : public Interface {
     queue_.add(drop_request{partition});
   }
   void hurry(std::function<void()> then) override {
+    if (then) has_reader_ = true;
     if (round_.has_waiting_entries()) queue_.add(round_request{std::move(then)});
     else if (then) then();
   }
@@ -179,6 +181,10 @@ class queueing_applier : public Interface {
  protected:
   apply_work_processor round_;
   Queue queue_;
+
+ private:
+  /// A reader has come since the last entries. Others will follow, and should not have to wait.
+  std::atomic<bool> has_reader_{false};
 };
 
 class applier_thread final : public queueing_applier<applier, work_queue<apply_work>> {

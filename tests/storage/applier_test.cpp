@@ -169,15 +169,18 @@ TEST_CASE("entries wait for their round until somebody hurries or the round is f
   const auto applier = make_inline_applier(*store, 1u << 30, [](auto) {});
   std::vector<std::uint64_t> seen;
   const auto look = [&] { seen.push_back(store->applied(1).index); };
-  applier->hurry(look);
-  CHECK(applier->idle());
-
   applier->submit(step(1, 1));
   CHECK_FALSE(applier->has_urgent_work());
   applier->hurry(look);
   CHECK(applier->has_urgent_work());
   applier->run_once();
-  CHECK(seen == std::vector<std::uint64_t>{0, 1});
+  applier->hurry(look);
+  CHECK(applier->idle());
+  CHECK(seen == std::vector<std::uint64_t>{1, 1});
+
+  applier->submit(step(2, 1));
+  CHECK(applier->has_urgent_work());  // for the next reader
+  applier->run_once();
 
   const std::string half(applier::round_bytes / 2, 'x');
   applier->submit(committed(1, 2, put(family::records, "a", half)));
