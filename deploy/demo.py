@@ -10,7 +10,9 @@ is full and nothing is sent.
 
 import collections
 import concurrent.futures
+import contextlib
 import csv
+import http.client
 import pathlib
 import re
 import signal
@@ -386,12 +388,24 @@ def start(program, options):
     sys.exit(process.wait())
 
 
+def wait_until_ready(address: str) -> None:
+    """A node listens before it has read the market's settings, and refuses commands until then."""
+    for _ in range(1200):
+        with contextlib.closing(http.client.HTTPConnection(address, timeout=10)) as connection:
+            connection.request("GET", "/readyz")
+            if connection.getresponse().status == 200:
+                return
+        time.sleep(0.05)
+    raise TimeoutError("the node is not ready after a minute")
+
+
 def start_and_fill(program, options):
     process, addresses = start(program, options)
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, lambda *_: process.terminate())
     signal.signal(signal.SIGHUP, lambda *_: process.send_signal(signal.SIGHUP))
     try:
+        wait_until_ready(addresses[0])
         has_owner = fill(*addresses)
     except Exception as error:
         if process.poll() is None:
