@@ -47,7 +47,7 @@ constexpr bool has_mail_feedback(std::uint32_t format) { return format >= 7; }
 constexpr bool has_full_password_change(std::uint32_t format) { return format >= 7; }
 /// The controller may split and merge partitions by itself, and a log may exceed 2^32 entries.
 constexpr bool has_automatic_partitions(std::uint32_t format) { return format >= 7; }
-/// Rows may refer to other rows instead of repeating them, and an entity may have no record.
+/// Rows may have the compact form or several decisions, and an entity may have no record.
 constexpr bool has_compact_rows(std::uint32_t format) { return format >= 7; }
 /// A checkout may be created and completed by one command.
 constexpr bool has_purchase_at_once(std::uint32_t format) { return format >= 7; }

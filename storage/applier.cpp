@@ -24,7 +24,7 @@ struct round_request {
 using apply_work =
     std::variant<committed_entries, snapshot_chunk, drop_request, sync_request, round_request>;
 
-/// Counts entries without rows, too.
+/// Returns the bytes of the entries plus 1, so that entries without rows count as waiting, too.
 std::size_t weight_of(const committed_entries& entries) {
   std::size_t bytes = 1;
   for (const auto& list : entries.lists) bytes += list->size();
@@ -155,7 +155,7 @@ class apply_work_processor {
   bool sync_requested_ = false;
 };
 
-/// What both appliers do with a submission: they differ only in their queue.
+/// Queues submissions and marks the urgent ones. Base of `applier_thread` and `manual_applier`.
 template <class Interface, class Queue>
 class queueing_applier : public Interface {
  public:
@@ -183,7 +183,7 @@ class queueing_applier : public Interface {
   Queue queue_;
 
  private:
-  /// A reader has come since the last entries. Others will follow, and should not have to wait.
+  /// True if a list or search has called `hurry` since the last entries. The next ones are urgent.
   std::atomic<bool> has_reader_{false};
 };
 

@@ -5,7 +5,7 @@
 /// to which entry each log may be compacted.
 ///
 /// Large rounds are cheaper, so entries wait until `round_interval` has passed since the previous
-/// round, or until `round_bytes` wait. Whoever needs their rows sooner calls `hurry`
+/// round, or until `round_bytes` wait. A reader that needs their rows sooner calls `hurry`
 /// (docs/internals/decisions/0030-rows-are-applied-in-large-rounds.md).
 ///
 /// All functions of `applier` may be called from any thread and never wait for the disk. The

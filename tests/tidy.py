@@ -48,7 +48,7 @@ LIBRARIES = [
 ]
 SLOW_HEADERS = r"spdlog/|nlohmann/|rocksdb/|caf/all|toml\+\+/|CLI/|boost/beast\."
 MAY_LOCK = (r"base/log\.|config/|storage/|cluster/network/|gateway/providers/|app/"
-            # What all workers, all loops or all search threads of a node share.
+            # These files hold state that several workers, loops or search threads use.
             r"|actors/runtime/actor_scheduler\.|gateway/auth/rate_limiter\."
             r"|search/(dictionary|hit_cache|index_service|term_table)\.")
 COLUMNS_MAX = 100

@@ -18,7 +18,7 @@ enum class sql_shape {
   at_once            ///< one listing with our duties, in one transaction and one round trip
 };
 
-/// What a purchase has written in Resale Hub, on average.
+/// The average writes of a purchase in Resale Hub, which PostgreSQL must make, too.
 struct purchase_duties {
   long response_bytes = 0;  ///< of each response
   long events = 0;

@@ -95,7 +95,7 @@ class replica {
   /// Deletes log entries that the synced state contains. Keeps entries that an active member still
   /// lacks, unless the log has grown to four times its limit: then that member gets a snapshot.
   void compact_log();
-  /// Has the committed entries applied now, instead of with the applier's next regular round.
+  /// Asks the applier to write the committed entries now, instead of with its next regular round.
   void hurry_applier();
 
   /// Stores, sends and applies whatever the inputs have made ready.

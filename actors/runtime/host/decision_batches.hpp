@@ -33,13 +33,13 @@ struct decision_batches {
   std::deque<decision_batch> in_flight;  ///< closed, and not applied yet
   std::uint64_t committed = 0;           ///< number of the latest committed batch
   std::uint64_t applied = 0;             ///< number of the latest batch that the state store has
-  mutable std::uint64_t awaited = 0;     ///< number of the latest batch that somebody waits for
+  mutable std::uint64_t awaited = 0;     ///< number of the latest batch passed to `await`
 
   /// Returns the number of the latest batch that has rows.
   std::uint64_t last() const { return open.number - (open.has_rows() ? 0 : 1); }
-  /// Has the batch applied as soon as it is committed, instead of with the next regular round.
+  /// Marks the batch as needed, so that the applier starts a round as soon as it is committed.
   void await(std::uint64_t batch) const { awaited = std::max(awaited, batch); }
-  /// Whoever asks this needs the rows, so it awaits the batch.
+  /// Returns true if the state store has the batch. Also calls `await`, because every caller waits.
   bool is_applied(std::uint64_t batch) const {
     await(batch);
     return batch <= applied;
