@@ -17,6 +17,7 @@ set(parsers
   base/message_pack.cpp
   base/message_pack_json.cpp
   base/money.cpp
+  base/packing/compact_form.cpp
   base/problem.cpp
   base/time.cpp
   cluster/network/link_frames.cpp
