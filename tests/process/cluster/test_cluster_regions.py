@@ -59,10 +59,17 @@ def test_people_have_a_home_and_are_read_from_the_nearest_replica():
             assert listing.encode() in response.body or response.body == file
             return int(response.field("Data-Age-Ms"))
 
-        # Without a majority there is no leader, so only the visitor's own node can answer.
-        with cluster[0].paused(), cluster[1].paused():
-            for path in ("/v1/search", "/v1/listings", picture["url"]):
-                wait_until(lambda path=path: age_of(path) > 1500, f"{path} ages", 10, 0.1)
+        def answers_alone():
+            """Without a majority there is no leader, so only the visitor's own node can answer. A
+            new replica cannot before it has proved its age once, for which it needs the others."""
+            with cluster[0].paused(), cluster[1].paused():
+                if visitor.get("/v1/search").status == 503:
+                    return False
+                for path in ("/v1/search", "/v1/listings", picture["url"]):
+                    wait_until(lambda path=path: age_of(path) > 1500, f"{path} ages", 10, 0.1)
+                return True
+
+        wait_until(answers_alone, "the visitor's node answers alone", 30, 3)
 
         cluster[0].kill()
         wait_until(lambda: visitor.get(f"/v1/listings/{listing}").status == 200,

@@ -70,7 +70,7 @@ def test_a_difference_raises_an_alarm_by_itself_and_a_lost_webhook_is_made_up(st
     payment = sell(seller, buyer, "pm_sandbox_lost_webhook")
     at_provider(market, payment, "refunds", amount=2500)
     wait_for(lambda: read_payment(buyer, payment["id"])["refunded"], euros(2500))
-    assert "books_differ" in node.log_text()
+    wait_until(lambda: "books_differ" in node.log_text(), "the difference is logged")
     wait_for(lambda: metric(node, "resalehub_books_differences"), 0)
     assert metric(node, "resalehub_books_compared_timestamp_seconds") > 0
 

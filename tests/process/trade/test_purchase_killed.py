@@ -99,9 +99,19 @@ def survives(killer, node, purchase, commits):
     return False
 
 
+def sellers_of_two_partitions(market):
+    """A purchase within the buyer's partition has fewer commits, and would end the series early."""
+    sellers = {}
+    while len(sellers) < 2:
+        seller = market.seller()
+        where = market.operator().get(f"/admin/where/{seller.id}").expect(200)
+        sellers[where["partition"]] = seller
+    return list(sellers.values())
+
+
 def kill_once_per_commit(killer, node, market, after):
     """Calls `after(purchase)` after each kill. Returns the number of commits of a purchase."""
-    sellers = [market.seller("Sam"), market.seller("Tea")]
+    sellers = sellers_of_two_partitions(market)
     for commits in range(1, COMMITS_MAX):
         purchase = Purchase(market, sellers)
         if survives(killer, node, purchase, commits):

@@ -69,8 +69,12 @@ def test_a_chargeback_is_taken_from_the_disputed_order(market, buyer, price, is_
     wait_for(lambda: read(buyer, of_ben)["payment_status"], "chargeback_open")
     if is_lost_first:
         at_provider(buyer, of_ben, "chargeback", status="lost")
-    market.operator().post_with_key(f"/admin/disputes/{dispute}/resolve",
-                                    {"outcome": "refund_full", "final": True}).expect(200)
+        wait_for(lambda: read(buyer, of_ben)["totals"]["refunded"], euros(5000))
+    if is_lost_first and price == 5000:  # nothing is left to decide
+        wait_for(lambda: buyer.api.get(f"/v1/disputes/{dispute}").json["status"], "closed")
+    else:
+        market.operator().post_with_key(f"/admin/disputes/{dispute}/resolve",
+                                        {"outcome": "refund_full", "final": True}).expect(200)
     if not is_lost_first:
         at_provider(buyer, of_ben, "chargeback", status="lost")
 
