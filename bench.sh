@@ -7,6 +7,8 @@
 #   ./bench.sh --list     list the benchmarks
 #   ./bench.sh NAME... --against PATH
 #                         compare with another resalehub program, such as an earlier build
+#   ./bench.sh --release ...
+#                         measure the program of the package, which takes twice as long to build
 #   ./bench.sh --plot     draw the results in bench/results/ as SVG files in docs/images/
 #   ./bench.sh --help     further options
 set -euo pipefail
@@ -19,7 +21,12 @@ if [ "${1:-}" = --plot ]; then
   exec /usr/bin/python3 bench/plot.py "${@:2}"
 fi
 
+folder=build
+if [ "${1:-}" = --release ]; then
+  folder=build-release
+  shift
+fi
 install_missing libpq-dev
-set_up build benchmarks
+set_up $folder benchmarks
 ulimit -n "$(ulimit -Hn)"  # a benchmark opens thousands of connections
-exec build/bench/resalehub_bench --programs build --directory build/bench/data "$@"
+exec $folder/bench/resalehub_bench --programs $folder --directory build/bench/data "$@"

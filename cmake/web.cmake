@@ -36,3 +36,5 @@ add_custom_command(
 
 add_library(resalehub_web_files STATIC ${embedded})
 target_link_libraries(resalehub_web_files PRIVATE resalehub_flags)
+# Link-time optimisation would separate the symbols of `asm` from the code that uses them.
+set_target_properties(resalehub_web_files PROPERTIES INTERPROCEDURAL_OPTIMIZATION OFF)

@@ -48,13 +48,13 @@ def bill_of_materials(version, package):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", type=lambda text: pathlib.Path(text).resolve())
-    parser.add_argument("--program", help="a built program; by default ./run --build makes it")
+    parser.add_argument("--program", help="a built program; default: ./run --release --build")
     parser.add_argument("--image", action="store_true", help="add the container image (Docker)")
     given = parser.parse_args()
     folder = given.folder
     if any(folder.glob("*")):
         parser.error(f"{folder} is not empty")
-    program = given.program or run("./run", "--build")
+    program = given.program or run("./run", "--release", "--build")
     version = run(program, "--version")
 
     run("deploy/debian/package.sh", program, folder)

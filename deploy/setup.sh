@@ -106,6 +106,13 @@ install_missing() {
   fi
 }
 
+# Installs Prism, which only the tests against Sendcloud's OpenAPI documents need.
+install_prism() {
+  [ -x build/prism/node_modules/.bin/prism ] && return
+  print_step "installing Prism"
+  npm install --prefix build/prism --ignore-scripts --silent @stoplight/prism-cli@5.8.1
+}
+
 # Installs the packages of tests/requirements.txt (PyPI) and tests/package.json (npm). All Python
 # tests run in build/python/, which also sees Debian's packages.
 install_test_packages() {
@@ -175,6 +182,7 @@ configure() {
   case $folder in
     build) ;;
     build-debug) options=(-DRESALEHUB_DEBUG=ON) ;;
+    build-release) options=(-DRESALEHUB_RELEASE=ON) ;;
     build-*) options=(-DRESALEHUB_SANITIZE="${folder#build-}") ;;
   esac
   # All builds use the same Rust library and the same shop.
@@ -204,7 +212,8 @@ compile() {
 }
 
 # set_up FOLDER TARGET: builds a target of CMake. The folder selects the kind of build:
-#   build                        optimised
+#   build                        optimised as far as that keeps the build short
+#   build-release                for a package: all optimisations, also across files
 #   build-debug                  for the debugger: not optimised, with local variables
 #   build-address, build-thread  with a sanitizer
 set_up() {

@@ -7,8 +7,8 @@ WORKDIR /source
 COPY deploy/setup.sh deploy/
 RUN mkdir build && bash -ec 'source deploy/setup.sh; install_packages; install_missing dpkg-dev'
 COPY . .
-RUN ./run --build
-RUN deploy/debian/package.sh build/resalehub /package
+RUN ./run --release --build
+RUN deploy/debian/package.sh build-release/resalehub /package
 
 FROM $BASE
 COPY --from=build /package/ /tmp/
