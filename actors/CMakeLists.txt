@@ -30,6 +30,8 @@ add_library(resalehub_runtime STATIC
   runtime/host/entity_actor.cpp
   runtime/host/entity_cache.cpp
   runtime/host/entity_host.cpp
+  runtime/host/entity_host_deliveries.cpp
+  runtime/host/entity_host_upkeep.cpp
   runtime/host/erasure_queue.cpp
   runtime/host/idempotency_days.cpp
   runtime/host/idempotency_expiry.cpp
