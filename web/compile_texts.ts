@@ -20,9 +20,26 @@ export function compileFile(messages: Record<string, string>): MessageGroup {
   return root;
 }
 
+/**
+ * The texts of shop.json that the shell and the lists of listings read: groups, or single keys. Every other page also
+ * loads the further ones. web/tests/first_texts.test.ts finds a missing entry.
+ */
+export const firstTexts = [
+  ...['actions', 'ads', 'browse', 'conditions', 'legal', 'listing', 'nav', 'notFound', 'problems', 'staff', 'states'],
+  ...['wishes', 'cart.currencyNotAllowed', 'coupons.reasons', 'notifications.bell', 'pictures.bytesMax'],
+  ...['pictures.pixelsMax', 'reviews.rating', 'security.denied', 'support.contact', 'yourData.anonymous'],
+];
+export const isFirstText = (key: string) => firstTexts.some((first) => `${key}.`.startsWith(`${first}.`));
+
+/** `?compiled-first` and `?compiled-further` give the two parts of a file. */
 export const compileTexts: Plugin = {
   name: 'compile-texts',
   enforce: 'pre',
-  transform: (json, id) =>
-    id.endsWith('.json?compiled') ? { code: JSON.stringify(compileFile(JSON.parse(json))), map: null } : null,
+  transform(json, id) {
+    const [isCompiled, part] = id.match(/\.json\?compiled(?:-(first|further))?$/) ?? [];
+    if (!isCompiled) return null;
+    const messages = Object.entries<string>(JSON.parse(json));
+    const wanted = messages.filter(([key]) => !part || isFirstText(key) === (part === 'first'));
+    return { code: JSON.stringify(compileFile(Object.fromEntries(wanted))), map: null };
+  },
 };

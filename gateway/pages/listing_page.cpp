@@ -20,7 +20,8 @@ bool has_photos(const listing::details& details) {
 void add_gallery(html& out, const page_visit& visit, const listing::view& listing) {
   const auto& details = listing.details;
   if (!has_photos(details))
-    return out.add("{}", page_parts::drawing(details.category.value, to_text(listing.id)));
+    return out.add("{}", page_parts::drawing(details.category.value, to_text(listing.id),
+                                             visit.texts.text("listing.onlyDrawing")));
   out.add(R"(<section class="gallery" aria-label="{}"><div class="gallery-strip">)",
           visit.texts.text("pictures.title"));
   html choices;
@@ -57,8 +58,9 @@ void add_crumbs(html& out, const page_visit& visit, const std::string& category)
 
 void add_listing_price(html& out, const page_visit& visit, const listing::view& listing) {
   auto& texts = visit.texts;
-  out.add(R"(<div class="price-and-heart">{}{}</div>)",
+  out.add(R"(<div class="price-and-heart">{}<span class="share">{}</span>{}</div>)",
           page_parts::price(visit, listing.buyer_price, "large"),
+          page_parts::round_button("share", texts.text("listing.share")),
           page_parts::heart(visit, listing.details.title.value));
   const auto& price = listing.details.price.value;
   const money fee{.amount = listing.buyer_price.amount - price.amount, .currency = price.currency};
@@ -95,17 +97,11 @@ void add_availability(html& out, const page_visit& visit, const listing::view& l
           can_be_bought(listing) && ad_state.empty() ? "" : "off", words());
 }
 
-html sign_in_button(const page_visit& visit, std::string_view text_key) {
-  return make_html(R"(<a class="button primary" href="{}">{}</a>)",
-                   page_parts::sign_in_address(visit), visit.texts.text(text_key));
-}
-
 void add_contact_actions(html& out, const page_visit& visit, const listing::view& listing) {
   auto& texts = visit.texts;
   const auto* kind = listing.status == listing::phase::published ? "primary" : "secondary";
   out.add(R"(<div class="buttons buying">{}</div><p class="quiet">{}</p>)",
-          visit.has_session ? page_parts::button(kind, texts.text("classified.contact"))
-                            : sign_in_button(visit, "classified.signInToContact"),
+          page_parts::button(kind, texts.text("classified.contact")),
           texts.text("classified.note"));
 }
 
@@ -115,23 +111,23 @@ void add_buying_actions(html& out, const page_visit& visit, const listing::view&
   const auto add_button = [&](std::string_view kind, std::string_view text_key) {
     out.add("{}", page_parts::button(kind, texts.text(text_key)));
   };
-  if (visit.has_session) {
-    if (is_on_sale && listing.available > 1)
-      out.add(R"(<div class="stepper">{}<output>1</output>{}</div>)",
-              page_parts::round_button("minus", texts.text("actions.less")),
-              page_parts::round_button("plus", texts.text("actions.more")));
-    out.add(R"(<div class="buttons buying">)");
-    if (is_on_sale) add_button("primary", "listing.buy");
-  } else {
-    out.add(R"(<div class="buttons">{})",
-            sign_in_button(visit, is_on_sale ? "listing.signInToBuy" : "listing.signInToAsk"));
-  }
+  if (is_on_sale && listing.available > 1)
+    out.add(R"(<div class="stepper">{}<output>1</output>{}</div>)",
+            page_parts::round_button("minus", texts.text("actions.less")),
+            page_parts::round_button("plus", texts.text("actions.more")));
+  out.add(R"(<div class="buttons buying">)");
+  if (is_on_sale) add_button("primary", "listing.buy");
   if (is_on_sale) add_button("secondary", "listing.addToCart");
   const auto& details = listing.details;
   const bool takes_offers = details.allow_offers.value_or(true) && details.price.value.amount > 0;
-  if (visit.has_session && is_on_sale && takes_offers) add_button("secondary", "offers.make");
-  if (visit.has_session) add_button("secondary", "listing.ask");
+  if (is_on_sale && takes_offers) add_button("secondary", "offers.make");
+  add_button("secondary", "listing.ask");
   out.add("</div>");
+  if (!is_on_sale) return;
+  out.add(R"(<div class="buying-notes">{}<p class="buying-note">{})"
+          R"(<span><strong>{}</strong><span class="quiet">{}</span></span></p></div>)",
+          page_parts::bundle_link(visit, listing.seller_id, listing.id), shop_icon("shield"),
+          texts.text("protection.title"), texts.text("protection.text"));
 }
 
 void add_facts(html& out, const page_visit& visit, const listing::view& listing,
@@ -150,10 +146,6 @@ void add_facts(html& out, const page_visit& visit, const listing::view& listing,
                 listing.seller.display_name, page_parts::rating_of(visit, listing.seller.rating)));
   if (details.location && !details.location->place.value.empty())
     add_fact(texts.text("place.name"), details.location->place.value);
-  if (details.shipping_options && !listing.classified)
-    for (const auto& [method, postage] : *details.shipping_options)
-      add_fact(texts.text("shipping.methods.", method),
-               postage.value.amount == 0 ? texts.text("listing.free") : texts.sum(postage.value));
   if (listing.published_at)
     add_fact(texts.text("listing.since"), texts.date(*listing.published_at));
   out.add("</dl>");

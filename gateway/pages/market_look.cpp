@@ -13,20 +13,24 @@ namespace {
 struct manifest_icon {
   std::string src;
   std::string sizes = "any";
+  std::string purpose = "any";
 };
 struct web_app_manifest {
+  std::string id = "/";
   std::string name;
+  std::string short_name;
   std::string description;
   std::string lang;
   std::string start_url = "/";
+  std::string scope = "/";
   std::string display = "standalone";
   std::string theme_color;
   std::string background_color = "#ffffff";
   std::vector<manifest_icon> icons;
 };
-RESALEHUB_DESCRIBE(manifest_icon, src, sizes)
-RESALEHUB_DESCRIBE(web_app_manifest, name, description, lang, start_url, display, theme_color,
-                   background_color, icons)
+RESALEHUB_DESCRIBE(manifest_icon, src, sizes, purpose)
+RESALEHUB_DESCRIBE(web_app_manifest, id, name, short_name, description, lang, start_url, scope,
+                   display, theme_color, background_color, icons)
 
 /// Removes the first item of a header's list, and returns it.
 std::string_view take_header_item(std::string_view& list, char separator) {
@@ -94,25 +98,33 @@ html settings_elements(const market::active_settings& settings,
 std::string manifest_json(const market::active_settings& settings,
                           const market::market_language& language) {
   const auto& document = settings.document();
+  std::vector<manifest_icon> icons{{.src = icon_path_of(settings)}};
+  // A phone cuts its own shape out of such an icon. It could cut off a part of the owner's.
+  if (!document.icon)
+    icons.push_back({.src = icon_path_of(settings) + '&' + std::string{maskable_parameter} + "=1",
+                     .purpose = "maskable"});
   return to_json(web_app_manifest{
       .name = document.name.value,
+      .short_name = document.name.value,
       .description = std::string{settings.translate(document.slogan, language.code.value)},
       .lang = language.code.value,
       .theme_color = settings.palette().light.action,
-      .icons = {{.src = icon_path_of(settings)}}});
+      .icons = std::move(icons)});
 }
 
-std::string default_icon_svg(const market::active_settings& settings) {
+std::string default_icon_svg(const market::active_settings& settings, bool is_maskable) {
   const auto& name = settings.document().name.value;
   const auto is_continuation = [](char c) { return (c & 0xc0) == 0x80; };
   const std::string letter(name.begin(),
                            std::find_if_not(name.begin() + 1, name.end(), is_continuation));
   const auto& colours = settings.palette().light;
-  return make_html(R"(<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 64 64">)"
-                   R"(<rect width="64" height="64" rx="14" fill="{}"/>)"
+  const auto* corner = is_maskable ? "-8" : "0";
+  return make_html(R"(<svg xmlns="http://www.w3.org/2000/svg" viewBox="{}">)"
+                   R"(<rect x="{}" y="{}" width="100%" height="100%" rx="{}" fill="{}"/>)"
                    R"(<text x="32" y="46" font-family="sans-serif" font-size="40" )"
                    R"(font-weight="700" text-anchor="middle" fill="{}">{}</text></svg>)",
-                   colours.action, colours.on_action, letter)
+                   is_maskable ? "-8 -8 80 80" : "0 0 64 64", corner, corner,
+                   is_maskable ? "0" : "14", colours.action, colours.on_action, letter)
       .release();
 }
 

@@ -12,6 +12,7 @@ namespace resalehub {
 
 inline constexpr std::string_view manifest_path = "/manifest.webmanifest";
 inline constexpr std::string_view default_icon_path = "/icon.svg";
+inline constexpr std::string_view maskable_parameter = "maskable";
 inline constexpr std::string_view language_parameter = "lang";
 
 /// Returns the language of the parameter `lang`, else of the cookie `language`, else of
@@ -29,7 +30,8 @@ html settings_elements(const market::active_settings& settings,
 
 std::string manifest_json(const market::active_settings& settings,
                           const market::market_language& language);
-/// Returns the first letter of the market's name on its colour.
-std::string default_icon_svg(const market::active_settings& settings);
+/// Returns the first letter of the market's name on its colour. A maskable icon has a wider margin
+/// and no round corners.
+std::string default_icon_svg(const market::active_settings& settings, bool is_maskable);
 
 }  // namespace resalehub

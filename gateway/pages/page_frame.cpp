@@ -66,8 +66,8 @@ void add_search_field(html& out, const page_visit& visit) {
   const auto& path = visit.request.path;
   const auto& label = visit.texts.text("browse.searchLabel");
   out.add(R"(<form role="search" class="search-field" action="{}" aria-label="{}">)"
-          R"(<input name="q" aria-label="{}" placeholder="{}" value="{}" autocomplete="off" )"
-          R"(enterkeyhint="search" maxlength="64">)",
+          R"(<input id="search" name="q" aria-label="{}" placeholder="{}" value="{}" )"
+          R"(autocomplete="off" enterkeyhint="search" maxlength="64">)",
           path.starts_with("/categories/") ? path : "/", visit.texts.text("browse.search"), label,
           label, find_query_value(visit.request.query, "q").value_or(""));
   if (visit.names_language)
@@ -82,15 +82,17 @@ void add_main_navigation(html& out, const page_visit& visit) {
     out.add(R"(<a href="{}">{}<span>{}</span></a>)", address, shop_icon(icon),
             visit.texts.text(key));
   };
-  out.add(R"(<nav class="main-nav" aria-label="{}">)", visit.texts.text("nav.label"));
+  const bool has_checkout = visit.settings.has_checkout();
+  out.add(R"(<div class="shopping-links">)");
+  if (visit.has_session) item("/wishlist", "heart", "wishes.title");
+  if (visit.has_session && has_checkout) item("/cart", "cart", "nav.cart");
+  out.add(R"(</div><nav class="main-nav" aria-label="{}">)", visit.texts.text("nav.label"));
+  item(visit.link("/"), "home", "nav.home");
+  item("#search", "search", "nav.search");
   item("/sell", "sell", "nav.sell");
   if (visit.has_session) {
     item("/messages", "messages", "nav.messages");
-    item("/wishlist", "heart", "wishes.title");
-    if (visit.settings.has_checkout()) {
-      item("/orders", "orders", "nav.orders");
-      item("/cart", "cart", "nav.cart");
-    }
+    if (has_checkout) item("/orders", "orders", "nav.orders");
     item("/account", "account", "nav.account");
   } else {
     item(page_parts::sign_in_address(visit), "account", "nav.signIn");

@@ -52,7 +52,8 @@ void add_card(html& out, const page_visit& visit, const search::hit_view& hit, l
   if (listing.reserved) append_after_dot(labels, texts.text("classified.states.reserved"));
   if (!labels.empty()) out.add(R"(<span class="card-label">{}</span>)", labels);
   const auto id = to_text(listing.id);
-  if (listing.images.empty()) out.add("{}", drawing(listing.category, id));
+  if (listing.images.empty())
+    out.add("{}", drawing(listing.category, id, texts.text("listing.noPhoto")));
   else
     out.add(R"(<span class="picture {}">{}</span>)", tint_of(id),
             photo(listing.images.front(), card_photo_sizes, "", when));
@@ -122,10 +123,12 @@ html photo(const picture_id& id, std::string_view sizes, std::string_view alt, l
 
 std::string tint_of(std::string_view id) { return "tint-" + std::to_string(look_hash(id) % 8); }
 
-html drawing(std::string_view category, std::string_view id) {
-  return make_html(R"(<span class="picture {}{}">)"
+html drawing(std::string_view category, std::string_view id, std::string_view note) {
+  const auto attribute = note.empty() ? html{} : make_html(R"( data-note="{}")", note);
+  return make_html(R"(<span class="picture {}{}"{}>)"
                    R"(<img src="{}" alt="" width="240" height="240" loading="lazy"></span>)",
-                   tint_of(id), look_hash(id) % 3 == 0 ? " mirrored" : "", drawing_path(category));
+                   tint_of(id), look_hash(id) % 3 == 0 ? " mirrored" : "", attribute,
+                   drawing_path(category));
 }
 
 html category_picture(const market::category& category) {
@@ -153,6 +156,16 @@ html rating_of(const page_visit& visit, const std::optional<rating>& known) {
 html heart(const page_visit& visit, const std::string& title) {
   return make_html(R"(<span class="heart">{}</span>)",
                    round_button("heart", visit.texts.text("wishes.heart", {{"title", title}})));
+}
+
+html bundle_link(const page_visit& visit, const user_id& seller,
+                 const std::optional<listing_id>& first) {
+  const auto path = person_page_path(seller) + "/bundle";
+  return make_html(R"(<a class="buying-note" href="{}">{})"
+                   R"(<span><strong>{}</strong><span class="quiet">{}</span></span>{}</a>)",
+                   visit.link(first ? path + "?with=" + to_text(*first) : path), shop_icon("tag"),
+                   visit.texts.text("bundles.title"), visit.texts.text("bundles.oneParcel"),
+                   shop_icon("forward"));
 }
 
 search::hit_view as_hit(const listing::view& listing) {

@@ -31,12 +31,16 @@ enum class loading { lazy, eager };
 html photo(const picture_id& id, std::string_view sizes, std::string_view alt, loading when);
 std::string tint_of(std::string_view id);
 /// Returns a category's drawing on a colour that belongs to `id`.
-html drawing(std::string_view category, std::string_view id);
+html drawing(std::string_view category, std::string_view id, std::string_view note = {});
 html category_picture(const market::category& category);
 
 html price(const page_visit& visit, const money& amount, std::string_view size);
 html rating_of(const page_visit& visit, const std::optional<rating>& known);
 html heart(const page_visit& visit, const std::string& title);
+
+/// The shop adds the seller's discounts. The bundle begins with `first` if that is given.
+html bundle_link(const page_visit& visit, const user_id& seller,
+                 const std::optional<listing_id>& first = {});
 
 /// Returns a listing in the form of a hit, for `cards`.
 search::hit_view as_hit(const listing::view& listing);

@@ -45,7 +45,8 @@ http_response look_response(const loop_state& loop, const http_request& request)
   http_response out{.content_type = is_icon ? "image/svg+xml" : "application/manifest+json",
                     .route = "pages"};
   out.fields = {{"Cache-Control", "no-cache"}};
-  out.body = is_icon ? default_icon_svg(*settings)
+  const bool is_maskable = find_query_value(request.query, maskable_parameter).has_value();
+  out.body = is_icon ? default_icon_svg(*settings, is_maskable)
                      : manifest_json(*settings, choose_page_language(*settings, request));
   return out;
 }
@@ -108,8 +109,10 @@ task<std::optional<http_response>> try_make_page_response(const page_visit& visi
   std::string_view rest = visit.request.path;
   const bool is_known = is_shop_route(rest);
   const auto write = find_page_writer(take_path_segment(rest));
-  if (is_known && write != nullptr)
-    co_return co_await public_page_response(visit, write, take_path_segment(rest));
+  const auto name = take_path_segment(rest);
+  const bool is_below_person = write == write_person_page && !take_path_segment(rest).empty();
+  if (is_known && write != nullptr && !is_below_person)
+    co_return co_await public_page_response(visit, write, name);
   if (!wants_html_page(visit.request)) co_return std::nullopt;
   if (is_known) co_return framed_page_response(visit, 200, {});
   co_await read_legal_list(visit);
@@ -161,9 +164,9 @@ handler_result serve_console_file(request_context& context) {
   const auto* file = find_web_file(context.path_parameters.empty() ? console_page_path : path);
   if (file == nullptr) co_return problem{code::not_found, "The console has no such file."};
   auto out = file_response(context.request, *file);
-  out.fields.emplace_back(
-      "Content-Security-Policy",
-      "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
+  out.fields.emplace_back("Content-Security-Policy",
+                          "default-src 'self'; img-src 'self' blob:; base-uri 'none'; form-action "
+                          "'none'; frame-ancestors 'none'");
   co_return out;
 }
 

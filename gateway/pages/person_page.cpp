@@ -83,9 +83,14 @@ html listings_of_person(const page_visit& visit, const user::public_profile& per
     return make_html(R"(<p class="quiet">{}</p>)",
                      visit.texts.text("person.sellsNothing", {{"name", person.display_name}}));
   std::vector<search::hit_view> hits;
-  for (const auto& one : listings.data)
-    hits.emplace_back(page_parts::as_hit(body_as<listing::view>(one))).seller = {};
-  return make_html("{}{}", page_parts::cards(visit, hits),
+  std::size_t for_bundles = 0;
+  for (const auto& one : listings.data) {
+    const auto& shown = body_as<listing::view>(one);
+    hits.emplace_back(page_parts::as_hit(shown)).seller = {};
+    if (!shown.classified) ++for_bundles;
+  }
+  return make_html("{}{}{}", for_bundles > 1 ? page_parts::bundle_link(visit, person.id) : html{},
+                   page_parts::cards(visit, hits),
                    page_parts::more(visit, person_page_path(person.id), listings.page));
 }
 

@@ -14,9 +14,9 @@ async function findIcon() {
   }
 }
 
-async function show({ id, title, body, url }) {
+async function show({ id, title, body, url, image }) {
   // A repeated message has the same tag, so it replaces the first one silently.
-  await self.registration.showNotification(title, { body, tag: id, data: url, icon: await findIcon() });
+  await self.registration.showNotification(title, { body, tag: id, data: url, icon: image ?? (await findIcon()) });
 }
 
 self.addEventListener('push', (event) => event.waitUntil(show(event.data.json())));

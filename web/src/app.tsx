@@ -7,6 +7,7 @@ import { hasSession } from './api/session';
 import { ownerRoute, setupRoute } from './market/owner/routes';
 import Browse from './catalog/browse';
 import { addTextFiles, useTexts } from './texts/language';
+import type { TextFileName } from './texts/text_files';
 import { NotFound } from './ui/not_found';
 import { Failure, Loading, Page } from './ui/page';
 import { Shell } from './ui/shell';
@@ -16,20 +17,18 @@ const publicPages: LoadPage[] = [];
 const memberPages: LoadPage[] = [];
 
 /** A page is loaded when it is opened. If it is in a list, it is also loaded in the background. */
-function page(load: LoadPage, list?: LoadPage[]) {
+function page(load: LoadPage, list?: LoadPage[], ...texts: TextFileName[]) {
   list?.push(load);
-  return { lazy: async () => ({ Component: (await load()).default }) };
+  const loadWithTexts = () => Promise.all([load(), addTextFiles('further', ...texts)]);
+  return { lazy: async () => ({ Component: (await loadWithTexts())[0].default }) };
 }
 const publicPage = (load: LoadPage) => page(load, publicPages);
 const memberPage = (load: LoadPage) => page(load, memberPages);
-
 /** A page that reads `useToolTexts`. Few people open these. */
-function toolPage(load: LoadPage) {
-  const { lazy } = page(load);
-  return { lazy: async () => (await Promise.all([lazy(), addTextFiles('tools')]))[0] };
-}
+const toolPage = (load: LoadPage) => page(load, undefined, 'tools');
 
 setTimeout(() => {
+  void addTextFiles('further').catch(() => undefined);
   for (const load of [...publicPages, ...(hasSession() ? memberPages : [])]) void load().catch(() => undefined);
 }, 5000);
 
@@ -46,6 +45,7 @@ export const router = createBrowserRouter([
           { path: '/categories/:category', element: <Browse /> },
           { path: '/listings/:id/:slug?', ...publicPage(() => import('./catalog/listing')) },
           { path: '/people/:id', ...publicPage(() => import('./accounts/person')) },
+          { path: '/people/:id/bundle', ...publicPage(() => import('./trade/bundle')) },
           { path: '/legal/:name', ...publicPage(() => import('./market/legal')) },
           { path: '/pages/:id', ...publicPage(() => import('./market/own_page')) },
           { path: '/cart', ...publicPage(() => import('./trade/cart')) },
@@ -53,6 +53,7 @@ export const router = createBrowserRouter([
           { path: '/sign-in/provider', ...publicPage(() => import('./accounts/sign_in_provider')) },
           { path: '/sign-in/reset', ...publicPage(() => import('./accounts/password_reset')) },
           { path: '/sign-up', ...publicPage(() => import('./accounts/sign_up')) },
+          { path: '/support', ...publicPage(() => import('./staff/support')) },
           setupRoute,
           {
             element: <SignedInOnly />,
@@ -75,6 +76,7 @@ export const router = createBrowserRouter([
               { path: '/sell/campaigns/:id', ...toolPage(() => import('./promotion/campaign')) },
               { path: '/sell/import', ...toolPage(() => import('./catalog/sell_import')) },
               { path: '/sell/coupons', ...memberPage(() => import('./trade/sell_coupons')) },
+              { path: '/sell/discounts', ...memberPage(() => import('./trade/sell_discounts')) },
               { path: '/sell/vacation', ...memberPage(() => import('./catalog/sell_vacation')) },
               { path: '/sell/new', ...memberPage(() => import('./catalog/sell_new')) },
               { path: '/sell/payouts', ...toolPage(() => import('./money/payouts')) },
@@ -86,7 +88,6 @@ export const router = createBrowserRouter([
               { path: '/report/:target/:item', ...memberPage(() => import('./staff/report')) },
               { path: '/cases', ...memberPage(() => import('./staff/cases')) },
               { path: '/cases/:id', ...memberPage(() => import('./staff/case')) },
-              { path: '/support', ...memberPage(() => import('./staff/support')) },
               { path: '/support/:id', ...memberPage(() => import('./staff/support_ticket')) },
               { path: '/messages', ...memberPage(() => import('./community/messages')) },
               { path: '/messages/:id', ...memberPage(() => import('./community/conversation')) },
@@ -122,7 +123,7 @@ function SignedInOnly() {
   const me = useMe();
   const { pathname, search } = useLocation();
   const t = useTexts();
-  if (me) return <Outlet />;
+  if (me) return <Outlet key={me.id} />;
   if (me === null) return <Navigate to={`/sign-in?next=${encodeURIComponent(pathname + search)}`} replace />;
   return (
     <Page title={t.states.loading}>

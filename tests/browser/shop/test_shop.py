@@ -5,40 +5,7 @@ from harness.node import Node
 from harness.story import PASSWORD, Market, euros
 from harness.waiting import wait_until
 from playwright.sync_api import expect
-
-
-def button(page, name):
-    return page.get_by_role("button", name=name, exact=True)
-
-
-def link(page, name):
-    return page.get_by_role("link", name=name)
-
-
-def heading(page, name):
-    return page.get_by_role("heading", name=name)
-
-
-def field(page, name):
-    return page.get_by_role("textbox", name=name, exact=True)
-
-
-def fill(page, texts):
-    for name, text in texts.items():
-        field(page, name).fill(text)
-
-
-def hold_request(page, pattern):
-    """Holds back the next matching request. Returns a function that waits for its route."""
-    routes = []
-    page.route(pattern, lambda route: routes.append(route), times=1)
-
-    def held():
-        # Playwright calls handlers only during one of its own calls.
-        wait_until(lambda: page.wait_for_timeout(1) or routes, f"a request to {pattern}", 30)
-        return routes[0]
-
-    return held
+from shop.shop_steps import button, field, fill, heading, hold_request, link, sign_in
 
 
 def wait_until_listed(seller, count=1):
@@ -52,12 +19,6 @@ def buy_now(page, listing):
     page.goto(f"/listings/{listing['id']}")
     button(page, "Buy now").click()
     expect(button(page, "Pay €45.00")).to_be_visible()
-
-
-def sign_in(page, person):
-    page.get_by_role("textbox", name="Email").fill(person.email)
-    page.get_by_role("textbox", name="Password").fill(PASSWORD)
-    button(page, "Sign in").click()
 
 
 def send_message(page, text):
@@ -420,7 +381,9 @@ def test_listing_by_keyboard_alone(browse, market):
     press(page, "link", "Sell something")
     type_into(page, "Title", "Piano")
     press(page, "button", "Category", key="ArrowDown")
-    expect(page.get_by_role("option").first).to_be_focused()
+    expect(page.get_by_role("searchbox", name="Search the categories")).to_be_focused()
+    page.keyboard.type("instrum")
+    expect(page.get_by_role("option").first).to_have_attribute("data-focused", "true")
     page.keyboard.press("Enter")
     expect(page.get_by_role("button", name="Category")).to_be_focused()
     type_into(page, "Price", "300")
@@ -454,10 +417,9 @@ def test_purchase_by_keyboard_alone(browse, market):
     page = browse()
     page.goto("/")
     press(page, "link", "Keyboard stand")
-    press(page, "link", "Sign in to buy")
+    press(page, "button", "Buy now")
     type_into(page, "Email", ada.email)
     type_into(page, "Password", PASSWORD + "\n")
-    press(page, "button", "Buy now")
     press(page, "radio", "Visa, accepted", key="ArrowDown")
     expect(page.get_by_role("radio", name="Visa, declined")).to_be_checked()
     page.keyboard.press("ArrowUp")

@@ -16,9 +16,9 @@ SECTIONS = [{"kind": "picture", "title": {"en": "Welcome"}, "text": {"en": TEXT}
              "button": {"en": "About"}, "link": "/pages/about"},
             {"kind": "newest_listings"}, {"kind": "categories"}]
 # The shop appends these to a listing, below everything that the server has written.
-APPENDED = (".listing .reviews, .questions, .more-of-seller, .gallery-controls, "
+APPENDED = (".appended, .listing .reviews, .questions, .more-of-seller, .gallery-controls, "
             "main:has(.listing) ~ .footer")
-APPENDED_REQUESTS = r"/v1/listings(/\w+/(reviews|questions|similar)|\?seller_id)"
+APPENDED_REQUESTS = r"/v1/listings(/\w+/(reviews|questions|similar|delivery)|\?seller_id)"
 SHOWN = """(appended) => [document.title, ...[...document.querySelectorAll(
         '#root :is(h1, h2, p, dt, dd, a, button, img, input, .sticker, .picture)')]
     .filter((one) => one.offsetHeight > 0 && !one.closest(appended))
@@ -97,7 +97,8 @@ def test_nothing_moves_and_nothing_is_loaded_again(browse, ids, path, screen):
     assert page.evaluate(SHOWN, APPENDED) == from_server
     expect(page.locator(".loading")).to_have_count(0)
     assert page.evaluate(SHIFTS) < 0.01
-    expected = "/v1/media/|cursor=" + ("|" + APPENDED_REQUESTS if "listings" in path else "")
+    expected = "/v1/media/|cursor=|/bundle-discounts" + (
+        "|" + APPENDED_REQUESTS if "listings" in path else "")
     assert [url for url in requests if "/v1/" in url and not re.search(expected, url)] == []
 
 

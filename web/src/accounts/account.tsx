@@ -4,7 +4,7 @@ import '../ui/account.css';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 
-import { api, bodyOf } from '../api/client';
+import { api, bodyOf, type Problem } from '../api/client';
 import { disablePush } from '../api/push';
 import { useMe } from '../api/queries';
 import { endSession } from '../api/session';
@@ -16,6 +16,7 @@ import { useAction } from '../ui/action';
 import { addressesQuery, AddressForm } from '../ui/forms/address_form';
 import { Avatar } from '../ui/avatar';
 import { Button } from '../ui/button';
+import { discardOwnDrafts } from '../ui/drafts';
 import { EmailPrompt } from '../ui/email_prompt';
 import { Field, Form } from '../ui/forms/form';
 import { MenuLink } from '../ui/menu_link';
@@ -65,7 +66,10 @@ function SignOut() {
   const t = useTexts();
   const signOut = useAction(async () => {
     await disablePush().catch(() => undefined);
-    await bodyOf(api.POST('/v1/auth/logout', { body: {} }));
+    await discardOwnDrafts();
+    await bodyOf(api.POST('/v1/auth/logout', { body: {} })).catch((error: Problem) => {
+      if (error.status !== 401) throw error; // the session has ended already
+    });
     endSession();
     location.assign('/'); // a new page, which knows nothing of this person
   });

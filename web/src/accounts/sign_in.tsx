@@ -36,9 +36,27 @@ export default function SignIn() {
   const t = useTexts();
   const navigate = useNavigate();
   const next = useNext();
+  return (
+    <Page title={t.signIn.title} width="narrow" above={<Welcome />}>
+      <SignInForm next={next} onDone={() => navigate(next, { replace: true })} />
+      <p className="quiet">
+        {t.signIn.isNew} <Link to={`/sign-up?next=${encodeURIComponent(next)}`}>{t.signUp.title}</Link>
+      </p>
+    </Page>
+  );
+}
+
+interface SignInFormProps {
+  /** The address to return to from a provider or from the reset of the password. */
+  next: string;
+  knownEmail?: string;
+  onDone: () => void;
+}
+
+export function SignInForm({ next, knownEmail, onDone }: SignInFormProps) {
+  const t = useTexts();
   const { hasPasskeys, provider_name } = useMethods();
   const [step, setStep] = useState<{ login: Login; sent: SentCode }>();
-  const leave = () => navigate(next, { replace: true });
   async function signIn(login: Login) {
     const call = api.POST('/v1/auth/login', { body: { ...login, ...sessionChoices() } });
     const response = await bodyOf(call)
@@ -46,14 +64,14 @@ export default function SignIn() {
       .catch(renameProblem('not_verified', 'no_phone'));
     if ('otp_id' in response) return setStep({ login, sent: response });
     enterSession(response);
-    leave();
+    onDone();
   }
   return (
-    <Page title={t.signIn.title} width="narrow" above={<Welcome />}>
+    <>
       {step ? (
         <CodeForm
           sent={step.sent}
-          onSubmit={(entry) => signInWithCode(entry).then(leave)}
+          onSubmit={(entry) => signInWithCode(entry).then(onDone)}
           onBack={() => setStep(undefined)}
         />
       ) : (
@@ -66,7 +84,15 @@ export default function SignIn() {
             </Link>
           }
         >
-          <Field name="email" type="email" label={t.account.email} autoComplete="username" isRequired autoFocus />
+          <Field
+            name="email"
+            type="email"
+            label={t.account.email}
+            defaultValue={knownEmail}
+            autoComplete="username"
+            isRequired
+            autoFocus
+          />
           <Field
             name="password"
             type="password"
@@ -81,7 +107,7 @@ export default function SignIn() {
           <ActionButton action={() => signIn({ ...step.login, channel: 'sms' })}>{t.security.sendBySms}</ActionButton>
         )}
         {hasPasskeys && (
-          <ActionButton action={() => signInWithPasskey().then(leave)}>{t.security.usePasskey}</ActionButton>
+          <ActionButton action={() => signInWithPasskey().then(onDone)}>{t.security.usePasskey}</ActionButton>
         )}
         {provider_name && (
           <ActionButton action={() => visitProvider({ next })}>
@@ -89,9 +115,6 @@ export default function SignIn() {
           </ActionButton>
         )}
       </div>
-      <p className="quiet">
-        {t.signIn.isNew} <Link to={`/sign-up?next=${encodeURIComponent(next)}`}>{t.signUp.title}</Link>
-      </p>
-    </Page>
+    </>
   );
 }

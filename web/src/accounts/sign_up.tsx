@@ -40,8 +40,8 @@ export default function SignUp() {
   );
 }
 
-/** Leads to the address `next` afterwards. */
-export function SignUpForm({ next }: { next: string }) {
+/** Leads to the address `next` afterwards. In a dialog it calls `onDone` instead, and has no link to the sign-in. */
+export function SignUpForm({ next, onDone }: { next: string; onDone?: () => void }) {
   const t = useTexts();
   const navigate = useNavigate();
   const toAccept = useRequiredPages();
@@ -55,7 +55,8 @@ export function SignUpForm({ next }: { next: string }) {
     const call = api.POST('/v1/auth/signup', { params: { header: keyed }, body });
     enterSession(await bodyOf(call).catch(renameProblem('already_exists', 'email_taken')));
     await giveConsent(toAccept).catch(() => undefined); // if this fails, the next page asks again
-    navigate(next, { replace: true });
+    if (onDone) onDone();
+    else navigate(next, { replace: true });
   }
   async function submit(values: Record<string, string>) {
     if (!(await queryClient.ensureQueryData(methodsQuery)).signup_needs_code) return signUp(values);
@@ -106,7 +107,7 @@ export function SignUpForm({ next }: { next: string }) {
           </ActionButton>
         )}
       </div>
-      <p className="quiet">
+      <p className="quiet" hidden={!!onDone}>
         {t.signUp.isKnown} <Link to={`/sign-in?next=${encodeURIComponent(next)}`}>{t.signIn.title}</Link>
       </p>
     </>

@@ -2,7 +2,7 @@
 import createClient from 'openapi-fetch';
 
 import { currentTexts } from '../texts/language';
-import { askForProof } from './proof';
+import { proofPrompt } from './prompts';
 import type { paths } from './schema';
 import { fetchWithSession, hasProblem } from './session';
 
@@ -92,7 +92,7 @@ async function send(request: Request): Promise<Response> {
 
 async function sendWithProof(request: Request): Promise<Response> {
   const response = await send(request.clone());
-  return (await hasProblem(response, 'proof_required')) && (await askForProof()) ? send(request) : response;
+  return (await hasProblem(response, 'proof_required')) && (await proofPrompt.ask()) ? send(request) : response;
 }
 
 export const api = createClient<paths>({ baseUrl: location.origin, fetch: sendWithProof });

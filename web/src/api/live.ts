@@ -5,7 +5,7 @@
 import { useEffect, useRef, useSyncExternalStore } from 'react';
 
 import { api, bodyOf } from './client';
-import { actingSecret, hasSession } from './session';
+import { actingSecret, hasSession, onSessionChange } from './session';
 
 export interface LiveMessage {
   type: string;
@@ -91,6 +91,7 @@ function reconnectLater() {
   timer = setTimeout(connect, Math.min(500 * 2 ** failures++, 15_000) * (0.7 + Math.random() * 0.6));
 }
 
+onSessionChange(() => void connect());
 // A connection that lost its network does not notice it for a minute.
 window.addEventListener('offline', disconnect);
 window.addEventListener('online', () => {

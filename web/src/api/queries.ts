@@ -5,7 +5,7 @@ import { useSearchParams } from 'react-router-dom';
 import { findCart } from './cart';
 import { api, bodyOf, Problem } from './client';
 import { useLive } from './live';
-import { hasSession, onSessionChange } from './session';
+import { hasSession, noteShownAccount, onSessionChange } from './session';
 import type { Cart, Filters, Listing, ListingPage, RoomPage, SearchFilters, SearchPage } from './types';
 
 let keepsLoadedData = false;
@@ -30,7 +30,11 @@ export const queryClient = new QueryClient({
   },
 });
 
-onSessionChange(() => {
+onSessionChange((keepsPages) => {
+  if (keepsPages) {
+    void queryClient.resetQueries({ queryKey: ['cart'] }); // that of a guest has joined the account's
+    return void queryClient.invalidateQueries();
+  }
   if (!hasSession()) queryClient.setQueryData(['me'], null);
   void queryClient.invalidateQueries({ queryKey: ['me'] });
   // Later, when the pages of the person are gone, so that only what is still shown is loaded again.
@@ -40,9 +44,11 @@ onSessionChange(() => {
 export const meQuery = {
   queryKey: ['me'],
   queryFn: async () => {
-    if (!hasSession()) return null;
+    if (!hasSession() && !queryClient.getQueryData(['me'])) return null;
     try {
-      return await bodyOf(api.GET('/v1/me'));
+      const me = await bodyOf(api.GET('/v1/me'));
+      noteShownAccount(me.id);
+      return me;
     } catch (error) {
       if (error instanceof Problem && error.status === 401) return null;
       throw error;
@@ -201,6 +207,7 @@ export function useLiveAccount() {
       'unread.updated': 'rooms',
       'order.updated': 'orders',
       'dispute.updated': 'orders',
+      'shipment.updated': 'orders',
       'offer.updated': 'offers',
       'cart.updated': 'cart',
     }[message.type];

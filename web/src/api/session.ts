@@ -2,17 +2,32 @@
  * The session of this browser. The tokens are HttpOnly cookies; this page only knows the CSRF token and when
  * to renew the access token. All tabs share one session: a lock lets one tab renew it at a time.
  */
+import { isPageHeld, signInPrompt } from './prompts';
 import { forgetRecentlySeen } from './recently_seen';
 
 const renewalKey = 'session.renew_at';
+/** Tells the other tabs of a change: the id of the account and a time, or `lostMark`. A sign-out removes it. */
 const startKey = 'session.started_at';
+const lostMark = 'lost';
 const guestKey = 'session.guest_token';
 const actingKey = 'session.acting_key';
 
 /** A 401 from these routes refuses the credentials in the body, so renewing the session does not help. */
 const signInPaths = /\/v1\/auth\/(login|signup|password)/;
 
-const listeners = new Set<() => void>();
+/** These routes must not wait for a sign-in. */
+const accessPaths = /\/v1\/auth\/(login|logout|methods|passkey-challenge|oidc)/;
+
+/** `keepsPages` is true if the pages that are loaded may stay: they are a visitor's, or of the same account. */
+type Listener = (keepsPages: boolean) => void;
+const listeners = new Set<Listener>();
+/** The account whose pages this tab shows. It outlasts a lost session while the person is asked to sign in again. */
+let shownAccount: string | undefined;
+let recovery: Promise<boolean> | undefined;
+
+export function noteShownAccount(id: string) {
+  shownAccount = id;
+}
 
 function csrfToken(): string | undefined {
   return document.cookie.match(/(?:^|; )csrf_token=([^;]*)/)?.[1];
@@ -42,15 +57,21 @@ export function stopActing() {
 }
 
 /** Calls `listener` after somebody has signed in or out, in this tab or another one. */
-export function onSessionChange(listener: () => void): () => void {
+export function onSessionChange(listener: Listener): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);
 }
-function notifyListeners() {
-  for (const listener of listeners) listener();
+function changeAccount(account: string | undefined) {
+  const keepsPages = !!account && account === (shownAccount ?? account);
+  shownAccount = account;
+  if (recovery && account && !keepsPages) return location.reload(); // the page has what another person has typed
+  for (const listener of listeners) listener(keepsPages);
 }
-window.addEventListener('storage', (event) => {
-  if (event.key === startKey) notifyListeners();
+window.addEventListener('storage', ({ key, newValue }) => {
+  if (key !== startKey) return;
+  if (newValue === lostMark) return void recoverSession();
+  changeAccount(newValue?.split(' ')[0]);
+  signInPrompt.finish(hasSession());
 });
 
 /** The session is renewed before its access token expires. */
@@ -59,19 +80,35 @@ function scheduleRenewal(expiresInSeconds: number) {
 }
 
 /** Call after a sign-up or a sign-in. */
-export function startSession(expiresInSeconds: number) {
+export function startSession(account: string, expiresInSeconds: number) {
   scheduleRenewal(expiresInSeconds);
   setGuestToken(undefined);
-  localStorage.setItem(startKey, String(Date.now()));
-  notifyListeners();
+  localStorage.setItem(startKey, `${account} ${Date.now()}`);
+  changeAccount(account);
 }
 
-export function endSession() {
+function forgetSession() {
   document.cookie = 'csrf_token=; Path=/; Max-Age=0';
   localStorage.removeItem(renewalKey);
-  localStorage.removeItem(startKey);
   forgetRecentlySeen();
-  notifyListeners();
+}
+
+/** Call after a sign-out. */
+export function endSession() {
+  forgetSession();
+  localStorage.removeItem(startKey);
+  changeAccount(undefined);
+}
+
+/** Follows the loss of the session. Returns true if the same person has signed in again over the page. */
+function recoverSession(): Promise<boolean> {
+  const account = shownAccount;
+  recovery ??= Promise.resolve(account && isPageHeld() && signInPrompt.ask()).then(() => {
+    recovery = undefined;
+    if (!hasSession()) changeAccount(undefined);
+    return hasSession() && shownAccount === account;
+  });
+  return recovery;
 }
 
 /** Runs `action` in one tab at a time. Browsers offer locks only on secure origins; without them it just runs. */
@@ -92,8 +129,10 @@ function renewSession(known: string | null): Promise<boolean> {
       scheduleRenewal((await response.json()).expires_in);
       return true;
     }
-    if (response.status === 401) endSession();
-    return response.status !== 401;
+    if (response.status !== 401) return true;
+    forgetSession();
+    localStorage.setItem(startKey, lostMark);
+    return false;
   });
 }
 
@@ -111,14 +150,8 @@ export async function hasProblem(response: Response, code: string): Promise<bool
   return (await response.clone().json()).code === code;
 }
 
-/** `fetch` for all calls of the API: renews the session before the access token expires, or after it has. */
-export async function fetchWithSession(request: Request): Promise<Response> {
-  if (actingSecret()) {
-    request.headers.set('Authorization', `Bearer ${actingSecret()}`);
-    const response = await sendOnce(request);
-    if (response.status === 401) stopActing();
-    return response;
-  }
+/** Renews the session before the access token expires, or after it has. */
+async function sendRenewing(request: Request): Promise<Response> {
   if (!hasSession()) return sendOnce(request);
   const renewAt = localStorage.getItem(renewalKey);
   if (renewAt && Number(renewAt) < Date.now()) await renewSession(renewAt);
@@ -127,4 +160,21 @@ export async function fetchWithSession(request: Request): Promise<Response> {
   if (response.status !== 401 || !hasSession() || signInPaths.test(request.url)) return response;
   if (await hasProblem(response, 'invalid_otp')) return response; // a repetition would cost another try
   return (await renewSession(known)) ? sendOnce(request) : response;
+}
+
+/** `fetch` for all calls of the API. If the session is lost, the request waits while the person signs in again. */
+export async function fetchWithSession(request: Request): Promise<Response> {
+  if (actingSecret()) {
+    request.headers.set('Authorization', `Bearer ${actingSecret()}`);
+    const response = await sendOnce(request);
+    if (response.status === 401) stopActing();
+    return response;
+  }
+  const isLost = () => !!shownAccount && !hasSession() && !accessPaths.test(request.url);
+  if (!isLost()) {
+    const response = await sendRenewing(request);
+    if (response.ok || !isLost()) return response;
+  }
+  // It must not be sent for another account.
+  return (await recoverSession()) || !hasSession() ? sendRenewing(request) : new Response(null, { status: 401 });
 }

@@ -22,7 +22,7 @@ export function useMethods() {
 export const sessionChoices = () => ({ cookie: true, guest_token: guestToken() });
 
 export function enterSession({ user, expires_in }: { user: Schemas['user_view']; expires_in: number }) {
-  startSession(expires_in);
+  startSession(user.id, expires_in);
   queryClient.setQueryData(['me'], user);
 }
 

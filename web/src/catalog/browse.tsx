@@ -2,7 +2,7 @@
 import './browse.css';
 
 import { keepPreviousData, useInfiniteQuery } from '@tanstack/react-query';
-import { lazy, Suspense, useState } from 'react';
+import { Suspense, useState } from 'react';
 import { Link, useNavigate, useParams } from 'react-router-dom';
 
 import { searchQuery, useFirstCursor } from '../api/queries';
@@ -13,6 +13,7 @@ import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Icon } from '../ui/icons';
+import { lazyPart } from '../ui/lazy_part';
 import { More } from '../ui/more';
 import { NotFound } from '../ui/not_found';
 import { Load, Loading, Message, Page } from '../ui/page';
@@ -28,8 +29,8 @@ import { EmptyMarket } from './empty_market';
 import { criteriaOf, filtersOf, isNarrowed, nearOf, sortingsOf, withoutNear } from './filters';
 import { findPosition } from './position';
 
-const FilterPanel = lazy(() => import('./browse_filters'));
-const PlaceFilter = lazy(() => import('./browse_place'));
+const FilterPanel = lazyPart(() => import('./browse_filters'));
+const PlaceFilter = lazyPart(() => import('./browse_place'));
 
 export default function Browse() {
   const t = useTexts();

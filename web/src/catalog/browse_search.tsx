@@ -66,6 +66,7 @@ export function SearchField() {
       }}
     >
       <input
+        id="search"
         role="combobox"
         aria-label={t.browse.searchLabel}
         aria-autocomplete="list"

@@ -32,11 +32,11 @@ export function wayToSellIn(id: string): WayToSell {
 
 /** Returns the categories that take listings, each followed by its children. A listing can stay in its `present` one. */
 export function categoryChoices(present?: string): Choice[] {
-  const list = (categories: Category[], depth: number): Choice[] =>
+  const list = (categories: Category[], ancestors: string[]): Choice[] =>
     offered(categories).flatMap(({ id, names, children }) => [
-      { id, name: translate(names), depth },
-      ...list(children, depth + 1),
+      { id, name: translate(names), depth: ancestors.length, trail: ancestors.join(' › ') },
+      ...list(children, [...ancestors, translate(names)]),
     ]);
   const kept = present && !findOfferedCategory(present) ? [{ id: present, name: categoryName(present) }] : [];
-  return [...kept, ...list(storefront().categories, 0)];
+  return [...kept, ...list(storefront().categories, [])];
 }

@@ -12,6 +12,7 @@ import type { Listing } from '../api/types';
 import { pathTo, translate } from '../market/storefront';
 import { formatDate, formatMoney } from '../texts/format';
 import { textOf, useTexts } from '../texts/language';
+import { useAgreedOffer } from '../trade/offer_query';
 import { Icon } from '../ui/icons';
 import { ListingCard, Price } from '../ui/listing';
 import { ReportButton } from '../ui/moderation';
@@ -27,7 +28,9 @@ import { categoryName, findOfferedCategory } from './category';
 import { adStateOf } from './classified';
 import { filledFields, formatValue } from './fields';
 import { Buying, Contact } from './listing_buying';
+import { ListingDelivery } from './listing_delivery';
 import { Gallery } from './listing_gallery';
+import { ShareButton } from './listing_share';
 
 export default function ListingPage() {
   const t = useTexts();
@@ -71,6 +74,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
         <PageHeading>{listing.title}</PageHeading>
         <div className={`price-and-heart ${listing.buyer_price.amount === firstAmount ? '' : 'changed'}`}>
           <Price key={listing.buyer_price.amount} price={listing.buyer_price} size="large" />
+          <ShareButton listing={listing} />
           <Heart listing={listing} />
         </div>
         <BuyerFee listing={listing} />
@@ -111,13 +115,6 @@ function ListingDetails({ listing }: { listing: Listing }) {
               <dd>{listing.location.place}</dd>
             </div>
           )}
-          {!listing.classified &&
-            listing.shipping_options?.map(({ method, price }) => (
-              <div key={method}>
-                <dt>{t.shipping.methods[method]}</dt>
-                <dd>{price.amount ? formatMoney(price) : t.listing.free}</dd>
-              </div>
-            ))}
           {listing.published_at && (
             <div>
               <dt>{t.listing.since}</dt>
@@ -131,6 +128,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
             <ReportButton target={listing.id} label={t.moderation.reportListing} />
           </p>
         )}
+        {!listing.classified && <ListingDelivery listing={listing} />}
         <ReviewList id={listing.id}>{t.reviews.title}</ReviewList>
         <Questions listing={listing} isOwn={isOwn} />
       </div>
@@ -213,6 +211,7 @@ function Availability({ listing }: { listing: Listing }) {
   const { status, available, classified } = listing;
   const adState = adStateOf(listing);
   const isOnSale = status === 'published' && available > 0 && !adState;
+  if (useAgreedOffer(listing)) return null; // the piece is reserved for this person
   const text = () => {
     if (adState) return t.classified.states[adState];
     if (status !== 'published') return textOf(t.listing.statuses, status);

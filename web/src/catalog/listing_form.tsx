@@ -1,4 +1,6 @@
-/** The fields of a listing, for creating and editing one. */
+/** The fields of a listing, for creating and editing one. What the seller has entered is kept as a draft. */
+import './listing_form.css';
+
 import { type ReactNode, useState } from 'react';
 import { FieldError } from 'react-aria-components/FieldError';
 import { Label } from 'react-aria-components/Label';
@@ -8,17 +10,22 @@ import { Problem } from '../api/client';
 import type { Listing, ListingDetails } from '../api/types';
 import { offeredCurrencies } from '../market/currencies';
 import { FeeNote } from '../market/fee_note';
-import { conditions, listingLanguages, shippingMethods } from '../market/market';
-import { reloadStorefront, useStorefront } from '../market/storefront';
+import { conditions, listingLanguages } from '../market/market';
+import { reloadStorefront, storefront, useStorefront } from '../market/storefront';
 import { moneyForField, parseMoney } from '../texts/format';
 import { currentLanguage, refreshTexts, useTexts } from '../texts/language';
+import { Button } from '../ui/button';
+import { discardDraft, hasDraft, useDraft } from '../ui/drafts';
 import { Field, Form } from '../ui/forms/form';
 import { moneyIn } from '../ui/forms/money_field';
 import { Select } from '../ui/forms/select';
 import { PicturesField, useUploads } from '../ui/forms/uploads';
+import { Icon } from '../ui/icons';
 import { categoryChoices, wayToSellIn } from './category';
+import { deliveryDetails, DeliveryFields, initialDelivery } from './listing_form_delivery';
 import { CategoryFields, useCategoryFields } from './listing_form_fields';
 import { PlaceFields, useListingPlace } from './listing_form_place';
+import { SoldPrices } from './listing_form_prices';
 
 const imagesMax = 12;
 
@@ -37,37 +44,79 @@ async function reloadSettingsAfter(error: unknown): Promise<never> {
   throw error;
 }
 
+/** Returns the choices of the form, and a function that gives the `value` and `onChange` of one. */
+function useChoices(draft: string, listing?: Listing) {
+  const language = listing ? listing.language : currentLanguage();
+  const initial = {
+    category: listing?.category ?? '',
+    condition: (listing?.condition ?? 'good') as string,
+    price: listing ? moneyForField(listing.price) : '',
+    currency: (listing?.price.currency ?? storefront().currency) as string,
+    language: language && language in listingLanguages ? language : '',
+    offers: listing?.allow_offers === false ? 'no' : 'yes',
+    delivery: initialDelivery(listing),
+  };
+  // Only changes are kept, so that the other choices follow a listing that was edited elsewhere.
+  const [changes, setChanges] = useDraft<Partial<typeof initial>>(draft, {});
+  const choices = { ...initial, ...changes };
+  const bound = <Name extends keyof typeof initial>(name: Name) => ({
+    value: choices[name],
+    onChange: (value: (typeof initial)[Name]) => setChanges((before) => ({ ...before, [name]: value })),
+  });
+  return [choices, bound] as const;
+}
+
+function DraftNote({ draft }: { draft: string }) {
+  const t = useTexts().sell;
+  const [isShown, setShown] = useState(() => hasDraft(draft));
+  if (!isShown || !hasDraft(draft)) return null;
+  function discard() {
+    discardDraft(draft);
+    setShown(false);
+  }
+  return (
+    <div className="form-note">
+      <p>{t.draftRestored}</p>
+      <Button kind="plain" onPress={discard}>
+        {t.discardDraft}
+      </Button>
+    </div>
+  );
+}
+
 export function ListingForm({ listing, submit, onSubmit, actions, children }: ListingFormProps) {
   const t = useTexts();
   const market = useStorefront();
-  const [category, setCategory] = useState(listing?.category);
-  const [typedPrice, setTypedPrice] = useState(listing ? moneyForField(listing.price) : '');
-  const [currency, setCurrency] = useState(listing?.price.currency ?? market.currency);
+  const draft = `listing ${listing?.id ?? 'new'}`;
+  const [choices, bound] = useChoices(`${draft}/choices`, listing);
+  const { currency } = choices;
+  const category = choices.category || undefined;
   const currencies = [...new Set([listing?.price.currency ?? market.currency, ...offeredCurrencies()])];
-  const isAd = wayToSellIn(category ?? '') === 'contact';
-  const fields = useCategoryFields(category ?? '', listing);
-  const language = listing ? listing.language : currentLanguage();
-  const place = useListingPlace(listing?.location);
-  const uploads = useUploads(imagesMax, listing?.images ?? []);
+  const isAd = wayToSellIn(choices.category) === 'contact';
+  const fields = useCategoryFields(`${draft}/fields`, choices.category, listing);
+  const place = useListingPlace(`${draft}/place`, listing?.location);
+  const uploads = useUploads(imagesMax, listing?.images ?? [], `${draft}/pictures`);
+  const item = { currency, category, country: place.location.country };
   async function send(values: Record<string, string>) {
     const images = await uploads.finish();
     if (!images) throw new Problem(422, 'upload_failed');
     const details: ListingDetails = {
       title: values.title ?? '',
       description: values.description ?? '',
-      category: values.category ?? '',
+      category: choices.category,
       fields: fields.values,
-      condition: values.condition as Listing['condition'],
+      condition: choices.condition as Listing['condition'],
       price: moneyIn(values, 'price', currency),
       images,
-      language: (values.language || undefined) as Listing['language'],
+      language: (choices.language || undefined) as Listing['language'],
       location: place.location,
-      ...(!isAd && termsOfSale(values, currency)),
+      ...(!isAd && { ...deliveryDetails(choices.delivery, item), allow_offers: choices.offers === 'yes' }),
     };
     return onSubmit(details, values).catch(reloadSettingsAfter);
   }
   return (
-    <Form submit={submit} onSubmit={send} actions={actions} label={t.sell.details}>
+    <Form draft={draft} submit={submit} onSubmit={send} actions={actions} label={t.sell.details}>
+      <DraftNote draft={draft} />
       <PicturesField uploads={uploads} />
       <Field
         name="title"
@@ -82,12 +131,13 @@ export function ListingForm({ listing, submit, onSubmit, actions, children }: Li
         label={t.sell.category}
         placeholder={t.sell.choose}
         choices={categoryChoices(listing?.category)}
+        searchLabel={t.sell.searchCategories}
+        {...bound('category')}
         value={category ?? null}
-        onChange={setCategory}
         isRequired
       />
       <CategoryFields inputs={fields.inputs} />
-      <RadioGroup name="condition" className="choices field" defaultValue={listing?.condition ?? 'good'}>
+      <RadioGroup name="condition" className="choices field" {...bound('condition')}>
         <Label>{t.listing.condition}</Label>
         <div>
           {conditions.map((condition) => (
@@ -98,12 +148,11 @@ export function ListingForm({ listing, submit, onSubmit, actions, children }: Li
         </div>
         <FieldError />
       </RadioGroup>
-      <div className="side-by-side">
+      <div className="side-by-side price-row">
         <Field
           name="price"
           label={currencies.length > 1 ? t.sell.price : `${t.sell.price} (${currency})`}
-          value={typedPrice}
-          onChange={setTypedPrice}
+          {...bound('price')}
           inputMode="decimal"
           isRequired
         />
@@ -112,13 +161,20 @@ export function ListingForm({ listing, submit, onSubmit, actions, children }: Li
             name="currency"
             label={t.sell.currency}
             choices={currencies.map((id) => ({ id, name: id }))}
-            value={currency}
-            onChange={setCurrency}
+            {...bound('currency')}
           />
         )}
         {!isAd && children}
       </div>
-      {!isAd && <FeeNote reader="seller" category={category} price={parseMoney(typedPrice, currency)} />}
+      {!isAd && <FeeNote reader="seller" category={category} price={parseMoney(choices.price, currency)} />}
+      {category && !isAd && (
+        <SoldPrices
+          category={category}
+          currency={currency}
+          inputs={fields.inputs}
+          onChoose={(price) => bound('price').onChange(moneyForField(price))}
+        />
+      )}
       <Field
         name="description"
         label={t.sell.description}
@@ -133,59 +189,33 @@ export function ListingForm({ listing, submit, onSubmit, actions, children }: Li
           label={t.place.language}
           placeholder={t.sell.choose}
           choices={Object.entries(listingLanguages).map(([id, name]) => ({ id, name }))}
-          defaultValue={language && language in listingLanguages ? language : undefined}
+          {...bound('language')}
+          value={choices.language || null}
         />
       </PlaceFields>
       {isAd ? (
         <p className="quiet">{t.classified.formNote({ days: market.classified_days })}</p>
       ) : (
-        <TermsOfSale listing={listing} />
+        <>
+          <DeliveryFields {...bound('delivery')} item={item} />
+          <RadioGroup name="offers" className="choices field" {...bound('offers')}>
+            <Label>{t.offers.allow}</Label>
+            <div>
+              {(['yes', 'no'] as const).map((answer) => (
+                <Radio key={answer} value={answer} className="react-aria-Radio chip">
+                  {t.offers[answer]}
+                </Radio>
+              ))}
+            </div>
+          </RadioGroup>
+        </>
+      )}
+      {uploads.list.length === 0 && (
+        <div className="form-note warning">
+          <Icon name="camera" />
+          <p>{t.sell.noPhoto}</p>
+        </div>
       )}
     </Form>
-  );
-}
-
-/** Reads the fields of `TermsOfSale`. */
-const termsOfSale = (values: Record<string, string>, currency: string) => ({
-  shipping_options: shippingMethods
-    .filter((method) => values[method] || (method === 'standard' && values.express))
-    .map((method) => ({ method, price: moneyIn(values, method, currency) })),
-  allow_offers: values.offers === 'yes',
-});
-
-function TermsOfSale({ listing }: { listing?: Listing }) {
-  const t = useTexts();
-  return (
-    <>
-      <fieldset className="field-group">
-        <legend>{t.shipping.title}</legend>
-        <p className="quiet">{t.shipping.hint}</p>
-        <div className="side-by-side">
-          {shippingMethods.map((method) => {
-            const option = listing?.shipping_options?.find((one) => one.method === method);
-            return (
-              <Field
-                key={method}
-                name={method}
-                label={t.shipping.methods[method]}
-                placeholder={t.shipping.notOffered}
-                defaultValue={option && moneyForField(option.price)}
-                inputMode="decimal"
-              />
-            );
-          })}
-        </div>
-      </fieldset>
-      <RadioGroup name="offers" className="choices field" defaultValue={listing?.allow_offers === false ? 'no' : 'yes'}>
-        <Label>{t.offers.allow}</Label>
-        <div>
-          {(['yes', 'no'] as const).map((answer) => (
-            <Radio key={answer} value={answer} className="react-aria-Radio chip">
-              {t.offers[answer]}
-            </Radio>
-          ))}
-        </div>
-      </RadioGroup>
-    </>
   );
 }

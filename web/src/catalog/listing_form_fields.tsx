@@ -1,9 +1,8 @@
 /** The part of the listing form that the owner defines: the fields of the chosen category. */
-import { useState } from 'react';
-
 import type { Listing } from '../api/types';
 import { type CategoryField, fieldsOf, translate } from '../market/storefront';
 import { type Texts, useTexts } from '../texts/language';
+import { useDraft } from '../ui/drafts';
 import { Checkbox } from '../ui/forms/checkbox';
 import { ChipChoices } from '../ui/forms/chip_choices';
 import { Field } from '../ui/forms/form';
@@ -29,11 +28,11 @@ function valueOf({ kind }: CategoryField, entry: string[]): FieldValue | undefin
 }
 
 /** Keeps the entries while the seller tries other categories. `values` are those for the API. */
-export function useCategoryFields(category: string, listing?: Listing) {
-  const [stored] = useState<Entries>(() =>
-    Object.fromEntries((listing ? filledFields(listing) : []).map(({ field, value }) => [field.id, entryOf(value)])),
+export function useCategoryFields(draft: string, category: string, listing?: Listing) {
+  const stored: Entries = Object.fromEntries(
+    (listing ? filledFields(listing) : []).map(({ field, value }) => [field.id, entryOf(value)]),
   );
-  const [entries, setEntries] = useState(stored);
+  const [entries, setEntries] = useDraft(draft, stored);
   const inputs = fieldsOf(category)
     .filter((field) => !field.retired || stored[field.id])
     .map((field) => {
@@ -52,7 +51,7 @@ export function useCategoryFields(category: string, listing?: Listing) {
   return { inputs, values };
 }
 
-type InputProps = ReturnType<typeof useCategoryFields>['inputs'][number];
+export type InputProps = ReturnType<typeof useCategoryFields>['inputs'][number];
 
 export function CategoryFields({ inputs }: { inputs: InputProps[] }) {
   if (inputs.length === 0) return null;

@@ -1,5 +1,5 @@
 /** The place of a listing: its name, its country and its coordinates. */
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 
 import type { Listing, Place } from '../api/types';
 import { countryChoices } from '../market/countries';
@@ -7,6 +7,7 @@ import { useStorefront } from '../market/storefront';
 import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
+import { useDraft } from '../ui/drafts';
 import { Field } from '../ui/forms/form';
 import { PlaceField, placeLengthMax, useHasPlaces } from '../ui/forms/place_field';
 import { Select } from '../ui/forms/select';
@@ -15,26 +16,31 @@ import { ProblemNote } from '../ui/problem';
 import { findPosition } from './position';
 
 /** The seller's own position wins over a chosen town. Without both, the server looks the typed name up. */
-export function useListingPlace(saved: Listing['location'] | undefined) {
+export function useListingPlace(draft: string, saved: Listing['location'] | undefined) {
   const { countries } = useStorefront();
-  const [name, setName] = useState(saved?.place ?? '');
-  const [country, setCountry] = useState((countries.length > 1 && saved?.country) || undefined);
-  const [position, setPosition] = useState(saved?.coordinates ?? null);
-  const [savedPosition] = useState(position);
-  const [town, setTown] = useState<Place>();
+  const [entry, setEntry] = useDraft(draft, {
+    name: saved?.place ?? '',
+    country: (countries.length > 1 && saved?.country) || undefined,
+    position: saved?.coordinates ?? null,
+    isPositionSaved: true,
+    town: null as Place['coordinates'] | null,
+  });
+  const { name, country, position, town } = entry;
+  const change = (changes: Partial<typeof entry>) => setEntry((before) => ({ ...before, ...changes }));
 
   function move(text: string, chosen?: Place) {
-    setName(text.slice(0, placeLengthMax));
-    setTown(chosen);
-    if (position === savedPosition) setPosition(null); // it belongs to the earlier place
-    if (chosen && countries.length > 1 && countries.includes(chosen.country)) setCountry(chosen.country);
+    change({ name: text.slice(0, placeLengthMax), town: chosen?.coordinates ?? null });
+    if (entry.isPositionSaved) change({ position: null }); // it belongs to the earlier place
+    if (chosen && countries.length > 1 && countries.includes(chosen.country)) change({ country: chosen.country });
   }
   return {
-    location: { place: name, coordinates: position ?? town?.coordinates ?? null, country },
+    location: { place: name, coordinates: position ?? town, country },
     hasPosition: position !== null,
-    togglePosition: useAction(async () => setPosition(position ? null : await findPosition())),
-    setName,
-    setCountry,
+    togglePosition: useAction(async () =>
+      change({ position: position ? null : await findPosition(), isPositionSaved: false }),
+    ),
+    setName: (typed: string) => change({ name: typed }),
+    setCountry: (chosen: string) => change({ country: chosen }),
     move,
   };
 }

@@ -22,7 +22,7 @@ export function Gallery({ listing: { id, category, title, images }, isOwn }: { l
   const strip = useRef<HTMLDivElement>(null);
   const [scrolledTo, setScrolledTo] = useState(0);
   const [viewed, setViewed] = useState<number>();
-  if (!images?.length) return <Picture category={category} id={id} />;
+  if (!images?.length) return <Picture category={category} id={id} drawingNote={t.listing.onlyDrawing} />;
 
   const count = images.length;
   const shown = Math.min(scrolledTo, count - 1);

@@ -12,6 +12,7 @@ import { useTexts } from '../texts/language';
 declare const CloseWatcher: (new () => { onclose: () => void; destroy: () => void }) | undefined;
 
 interface ViewerProps {
+  /** Ids of pictures, or addresses that begin with a slash. */
   images: string[];
   /** The index of the picture that is shown at first. */
   first: number;
@@ -19,6 +20,7 @@ interface ViewerProps {
   onClose: (lastViewed: number) => void;
 }
 
+const addressOf = (image: string) => (image.startsWith('/') ? image : pictureUrl(image, 1600));
 const plugins = [Zoom];
 const nothing = () => null;
 
@@ -26,7 +28,7 @@ export default function Viewer({ images, first, describe, onClose }: ViewerProps
   const t = useTexts();
   const controller = useRef<ControllerRef>(null);
   // New slides would reset the zoom, and the listing is loaded again every few seconds.
-  const [slides] = useState(() => images.map((id, index) => ({ src: pictureUrl(id, 1600), alt: describe(index) })));
+  const [slides] = useState(() => images.map((id, index) => ({ src: addressOf(id), alt: describe(index) })));
   const [index, setIndex] = useState(first);
   const count = slides.length;
 

@@ -45,7 +45,7 @@ export default function SavedSearches() {
 function SearchRow({ search }: { search: SavedSearch }) {
   const t = useTexts();
   const { q, category, fields, condition, currency, price_min, price_max, radius_km } = search.criteria;
-  const remove = useWishChange(() => removeSearch(search.id));
+  const remove = useWishChange(`remove ${search.id}`, () => removeSearch(search.id));
   const parts = [
     search.followed?.display_name,
     q,

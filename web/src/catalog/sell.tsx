@@ -45,10 +45,11 @@ export default function Sell() {
             <MenuLink to="/sell/campaigns" name={t.ads.title} />
             <MenuLink to="/sell/import" name={t.imports.title} />
             {hasOrders && <MenuLink to="/sell/coupons" name={t.coupons.title} />}
+            {hasOrders && <MenuLink to="/sell/discounts" name={t.bundles.settings} />}
             <MenuLink to="/sell/vacation" name={isAway ? t.vacation.isOn : t.vacation.title} />
+            <MenuLink to="/sell/integration" name={t.webhooks.title} />
           </>
         )}
-        <MenuLink to="/sell/integration" name={t.webhooks.title} />
       </ul>
       <nav aria-label={t.sell.status}>
         <ul className="chips">

@@ -26,21 +26,6 @@ import { RoomList } from '../ui/rooms';
 
 const changes = ['publish', 'pause', 'resume', 'close'] as const;
 
-/** The form is filled again only when one of its fields has changed: a restock or a pause keeps unsaved edits. */
-const formKey = ({
-  id,
-  title,
-  description,
-  category,
-  condition,
-  price,
-  shipping_options,
-  images,
-  allow_offers,
-  fields,
-}: Listing) =>
-  JSON.stringify([id, title, description, category, condition, price, shipping_options, images, allow_offers, fields]);
-
 export default function SellListing() {
   const t = useTexts();
   const { id = '' } = useParams();
@@ -51,7 +36,7 @@ export default function SellListing() {
         {(listing) => (
           <div className="two-columns">
             <div>
-              <Edit key={formKey(listing)} listing={listing} />
+              <Edit key={listing.id} listing={listing} />
               <Questions listing={listing} isOwn />
               <Conversations listing={listing} />
             </div>

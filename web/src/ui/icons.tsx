@@ -25,8 +25,17 @@ export const iconPaths = {
   clock: 'M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18zM12 7v5l3.500 2',
   send: 'M12 19V5M6 11l6-6 6 6',
   down: 'M6.500 9.500L12 15l5.500-5.500',
+  up: 'M6.5 14.5L12 9l5.5 5.5',
+  more: 'M5 12a.6.6 0 1 0 0-.1zM11.400 12a.6.6 0 1 0 0-.1zM17.800 12a.6.6 0 1 0 0-.1z',
   offline: 'M4 4l16 16M8.500 15.500a5 5 0 0 1 6 0M5 12a10 10 0 0 1 4-2.400M19 12a10 10 0 0 0-6-2.900M12 19v.1',
   shield: 'M12 3.5L19 6v6c0 4-3 7-7 8.5C8 19 5 16 5 12V6zM9 12l2 2 4-4',
+  home: 'M4 11l8-7 8 7v9h-5.5v-6h-5v6H4z',
+  share: 'M12 15V4M8 7.5l4-4 4 4M8 11H5v9h14v-9h-3',
+  eye: 'M2.5 12c4.5-8.5 14.5-8.5 19 0-4.5 8.5-14.5 8.5-19 0zM12 15a3 3 0 1 0 0-6 3 3 0 0 0 0 6z',
+  truck: 'M3 16V6h11v10M14 9h4l3 4v3M9 16h6M7 19a2 2 0 1 0 0-4 2 2 0 0 0 0 4zM17 19a2 2 0 1 0 0-4 2 2 0 0 0 0 4z',
+  tag: 'M4 4h8l8.5 8.5-8 8L4 12zM8.5 8.5v.1',
+  print: 'M7 9V4h10v5M7 17H4V9h16v8h-3M7 14h10v6H7z',
+  copy: 'M9 9h11v11H9zM5 15H4V4h11v1',
   edit: 'M5 19l1-4L16 5l3 3L9 18z',
 };
 export type IconName = keyof typeof iconPaths;

@@ -24,12 +24,17 @@ interface PictureProps {
   id: string;
   images?: string[] | null;
   sizes?: string;
+  /** Written on the drawing, so that nobody takes it for the thing. */
+  drawingNote?: string;
 }
 
 /** A listing's first picture, or else the drawing of its category on a colour that belongs to the listing. */
-export function Picture({ category, id, images, sizes = '5rem' }: PictureProps) {
+export function Picture({ category, id, images, sizes = '5rem', drawingNote }: PictureProps) {
   return (
-    <span className={`picture ${tintOf(id)} ${hash(id) % 3 ? '' : 'mirrored'}`}>
+    <span
+      className={`picture ${tintOf(id)} ${hash(id) % 3 ? '' : 'mirrored'}`}
+      data-note={images?.length ? undefined : drawingNote}
+    >
       <Photo id={images?.[0]} sizes={sizes}>
         <img src={drawingOf(category)} alt="" width="240" height="240" loading="lazy" />
       </Photo>
@@ -65,7 +70,13 @@ export function ListingCard({ listing }: { listing: CardListing }) {
     <li className="card">
       <Link to={listingPath(listing)} {...adReports}>
         {labels.length > 0 && <span className="card-label">{labels.join(' · ')}</span>}
-        <Picture category={listing.category} id={listing.id} images={listing.images} sizes={cardSizes} />
+        <Picture
+          category={listing.category}
+          id={listing.id}
+          images={listing.images}
+          sizes={cardSizes}
+          drawingNote={t.listing.noPhoto}
+        />
         <Price price={listing.buyer_price} />
         <h2>{isTitleMarked ? marked : listing.title}</h2>
         {values.length > 0 && <p className="card-values">{values.join(' · ')}</p>}

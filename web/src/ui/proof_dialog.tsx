@@ -2,7 +2,7 @@
 import { useState } from 'react';
 
 import { api, bodyOf } from '../api/client';
-import { finishProof } from '../api/proof';
+import { proofPrompt } from '../api/prompts';
 import { useMe } from '../api/queries';
 import { requestCode, type SentCode, verifyCode } from '../api/sign_in';
 import { useTexts } from '../texts/language';
@@ -12,8 +12,8 @@ import { CodeForm } from './forms/code_form';
 import { Field, Form } from './forms/form';
 
 const show = (dialog: HTMLDialogElement | null) => dialog?.showModal();
-const succeed = () => finishProof(true);
-const cancel = () => finishProof(false);
+const succeed = () => proofPrompt.finish(true);
+const cancel = () => proofPrompt.finish(false);
 
 export default function ProofDialog() {
   const t = useTexts();

@@ -12,6 +12,7 @@ import type { Order, Review, ReviewPage } from '../api/types';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from './button';
+import { hasDraft } from './drafts';
 import { Field, Form } from './forms/form';
 import { Icon } from './icons';
 import { ModerationNote, ReportButton } from './moderation';
@@ -49,7 +50,7 @@ export function OrderReviews({ order, other }: { order: Order; other: string }) 
         </p>
       )}
       {data.can_review ? (
-        <Form submit={t.reviews.send} onSubmit={submit}>
+        <Form draft={`review ${path.id}`} submit={t.reviews.send} onSubmit={submit}>
           <fieldset className="stars">
             <legend>{t.reviews.question({ name: other })}</legend>
             {scale.map((stars) => (
@@ -108,7 +109,7 @@ export function ReviewList({ id, role, children }: { id: string; role?: Review['
 function ReviewItem({ review }: { review: Review }) {
   const t = useTexts();
   const me = useMe();
-  const [isReplying, setReplying] = useState(false);
+  const [isReplying, setReplying] = useState(() => hasDraft(`reply ${review.id}`));
   const { id, author, subject, reply } = review;
   const canReply = review.allowed_actions.includes('reply');
   async function sendReply({ text = '' }: Record<string, string>) {
@@ -144,7 +145,7 @@ function ReviewItem({ review }: { review: Review }) {
       )}
       {canReply && !isReplying && <Button onPress={() => setReplying(true)}>{t.reviews.reply}</Button>}
       {canReply && isReplying && (
-        <Form submit={t.reviews.sendReply} onSubmit={sendReply}>
+        <Form draft={`reply ${id}`} submit={t.reviews.sendReply} onSubmit={sendReply}>
           <Field
             name="text"
             label={t.reviews.yourReply}

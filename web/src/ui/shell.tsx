@@ -1,9 +1,9 @@
 /** The frame of all pages: top bar, navigation, notices. */
 import { useIsFetching } from '@tanstack/react-query';
-import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from 'react';
+import { type ReactNode, Suspense, useEffect, useState, useSyncExternalStore } from 'react';
 import { Link, type Location, NavLink, Outlet, ScrollRestoration, useLocation, useNavigation } from 'react-router-dom';
 
-import { useNeedsProof } from '../api/proof';
+import { proofPrompt, signInPrompt } from '../api/prompts';
 import { useCart, useLiveAccount, useMe, useUnread } from '../api/queries';
 import { sendWaitingMessages } from '../api/outbox';
 import { served } from '../api/served';
@@ -14,11 +14,12 @@ import { Footer } from '../market/footer';
 import { useLook } from '../market/look';
 import { useStorefront } from '../market/storefront';
 import { useTexts } from '../texts/language';
-import { useHasOrders } from '../trade/has_orders';
+import { useHasOrders, useOrdersToDo } from '../trade/has_orders';
 import { Bell } from './bell';
 import { Button } from './button';
 import { Icon, type IconName } from './icons';
 import { LanguageSwitch } from './language_switch';
+import { lazyPart } from './lazy_part';
 import { ConsentRequest } from './legal';
 import { NotFound } from './not_found';
 import { Notices } from './notices';
@@ -27,10 +28,12 @@ import { chooseNextScheme, useScheme } from './scheme';
 /** An address that is opened from outside has the key "default", which says nothing about the page. */
 const scrollKey = ({ key, pathname, search }: Location) => (key === 'default' ? pathname + search : key);
 
-const ProofDialog = lazy(() => import('./proof_dialog'));
+const ProofDialog = lazyPart(() => import('./proof_dialog'));
+const SignInDialog = lazyPart(() => import('../accounts/sign_in_dialog'));
 
 export function Shell() {
-  const needsProof = useNeedsProof();
+  const needsProof = proofPrompt.useIsOpen();
+  const needsSignIn = signInPrompt.useIsOpen();
   const t = useTexts();
   const me = useMe();
   const { key } = useLocation();
@@ -50,6 +53,7 @@ export function Shell() {
           <Brand />
         </Link>
         <SearchField />
+        {me !== undefined && <ShoppingLinks />}
         {me !== undefined && <Navigation />}
         <div className="switches">
           {!!me?.roles.length && (
@@ -71,77 +75,94 @@ export function Shell() {
       <Footer />
       <Notices />
       <Suspense>{needsProof && <ProofDialog />}</Suspense>
+      <Suspense>{needsSignIn && <SignInDialog />}</Suspense>
       <ScrollRestoration getKey={scrollKey} />
     </>
   );
 }
 
-function Navigation() {
+/** A phone shows these beside the search field. */
+function ShoppingLinks() {
   const t = useTexts();
   const me = useMe();
   const cart = useCart().data;
-  const unread = useUnread();
   const { has_checkout } = useStorefront();
+  const inCart = cart?.lines.length ?? 0;
+  return (
+    <div className="shopping-links">
+      {me && <Item to="/wishlist" icon="heart" name={t.wishes.title} />}
+      {has_checkout && (me || cart) && (
+        <Item to="/cart" icon="cart" name={t.nav.cart}>
+          <Count count={inCart} text={t.nav.inCart({ count: inCart })} />
+        </Item>
+      )}
+    </div>
+  );
+}
+
+function focusSearch(event: React.MouseEvent) {
+  event.preventDefault();
+  const field = document.querySelector<HTMLInputElement>('#search');
+  field?.focus({ preventScroll: true });
+  field?.select();
+}
+
+/** A phone shows it as a bar at the bottom, and only that has Home and Search. */
+function Navigation() {
+  const t = useTexts();
+  const me = useMe();
+  const unread = useUnread();
   const hasOrders = useHasOrders();
+  const toDo = useOrdersToDo();
   const { pathname, search } = useLocation();
   const next = pathname.startsWith('/sign') ? '' : `?next=${encodeURIComponent(pathname + search)}`;
-  const inCart = cart?.lines.length ?? 0;
-  const cartItem = has_checkout && (
-    <Item to="/cart" icon="cart" name={t.nav.cart} count={inCart} countText={t.nav.inCart({ count: inCart })} />
-  );
   return (
     <nav className="main-nav" aria-label={t.nav.label}>
+      <Item to="/" icon="home" name={t.nav.home} />
+      <a href="#search" onClick={focusSearch}>
+        <Icon name="search" />
+        <span>{t.nav.search}</span>
+      </a>
       <Item to="/sell" icon="sell" name={t.nav.sell} />
       {me ? (
         <>
-          <Item
-            to="/messages"
-            icon="messages"
-            name={t.nav.messages}
-            count={unread}
-            countText={t.nav.unread({ count: unread })}
-          />
-          <Item to="/wishlist" icon="heart" name={t.wishes.title} />
-          {hasOrders && <Item to="/orders" icon="orders" name={t.nav.orders} />}
-          {cartItem}
+          <Item to="/messages" icon="messages" name={t.nav.messages}>
+            <Count count={unread} text={t.nav.unread({ count: unread })} />
+          </Item>
+          {hasOrders && (
+            <Item to="/orders" icon="orders" name={t.nav.orders}>
+              <Count count={toDo} text={t.nav.toDo({ count: toDo })} />
+            </Item>
+          )}
           <Item to="/account" icon="account" name={t.nav.account} />
         </>
       ) : (
-        <>
-          {cart && cartItem}
-          <Item to={`/sign-in${next}`} icon="account" name={t.nav.signIn} />
-        </>
+        <Item to={`/sign-in${next}`} icon="account" name={t.nav.signIn} />
       )}
     </nav>
   );
 }
 
-function Item({
-  to,
-  icon,
-  name,
-  count = 0,
-  countText,
-}: {
-  to: string;
-  icon: IconName;
-  name: string;
-  count?: number;
-  countText?: string;
-}) {
+function Item({ to, icon, name, children }: { to: string; icon: IconName; name: string; children?: ReactNode }) {
   return (
     <NavLink to={to}>
       <Icon name={icon} />
       <span>{name}</span>
-      {count > 0 && (
-        <>
-          <span className="count" aria-hidden="true">
-            {count > 99 ? '99+' : count}
-          </span>
-          <span className="hidden"> {countText}</span>
-        </>
-      )}
+      {children}
     </NavLink>
+  );
+}
+
+/** The number on a link of the navigation. Screen readers read `text` instead. */
+export function Count({ count, text }: { count: number; text: string }) {
+  if (count === 0) return null;
+  return (
+    <>
+      <span className="count" aria-hidden="true">
+        {count > 99 ? '99+' : count}
+      </span>
+      <span className="hidden"> {text}</span>
+    </>
   );
 }
 

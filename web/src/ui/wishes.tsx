@@ -2,13 +2,14 @@
 import './wishes.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link, useLocation, useNavigate } from 'react-router-dom';
+import { Link } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
 import { reload, useMe } from '../api/queries';
 import type { Criteria } from '../api/types';
 import { useTexts } from '../texts/language';
 import { useAction } from './action';
+import { useAfterSignIn } from './after_sign_in';
 import { Button } from './button';
 import { Icon } from './icons';
 import { notify } from './notices';
@@ -22,18 +23,18 @@ export const removeSearch = (id: string) =>
   bodyOf(api.DELETE('/v1/me/saved-searches/{id}', { params: { path: { id } } }));
 const saveSearch = (body: Criteria) => bodyOf(api.POST('/v1/me/saved-searches', { body }));
 
-/** Returns the properties of a button that makes this change. A visitor is asked to sign in first. */
-export function useWishChange(change: () => Promise<unknown>) {
+/**
+ * Returns the properties of a button that makes this change. A visitor signs in first, and the change is then made. It
+ * gets `wasOn` as the button showed it when it was pressed.
+ */
+export function useWishChange(name: string, change: (wasOn: boolean) => Promise<unknown>, isOn = false) {
   const t = useTexts();
-  const me = useMe();
-  const navigate = useNavigate();
-  const { pathname, search } = useLocation();
-  const { run, isPending } = useAction(async () => {
-    if (me === null) return navigate(`/sign-in?next=${encodeURIComponent(pathname + search)}`);
-    await change().catch((error) => notify(problemText(t, error)));
+  const { run, isPending } = useAction(async (wasOn: boolean) => {
+    await change(wasOn).catch((error) => notify(problemText(t, error)));
     await reload('wishes');
   });
-  return { onPress: () => run(), isPending };
+  const start = useAfterSignIn<boolean>(name, run);
+  return { onPress: () => start(isOn), isPending };
 }
 
 export function Heart({ listing }: { listing: { id: string; title: string; seller_id?: string } }) {
@@ -46,11 +47,11 @@ export function Heart({ listing }: { listing: { id: string; title: string; selle
   });
   const isWished = ids.data?.listing_ids.includes(listing.id) ?? false;
   const params = { path: { listing_id: listing.id } };
-  const toggle = useWishChange(() =>
-    isWished
+  const change = (wasWished: boolean) =>
+    wasWished
       ? bodyOf(api.DELETE('/v1/me/wishlist/{listing_id}', { params }))
-      : bodyOf(api.PUT('/v1/me/wishlist/{listing_id}', { params, body: {} })),
-  );
+      : bodyOf(api.PUT('/v1/me/wishlist/{listing_id}', { params, body: {} }));
+  const toggle = useWishChange(`wish ${listing.id}`, change, isWished);
   if (me && me.id === listing.seller_id) return null;
   return (
     <span className="heart">
@@ -63,7 +64,7 @@ export function Heart({ listing }: { listing: { id: string; title: string; selle
 
 export function SaveSearch({ criteria }: { criteria: Criteria }) {
   const t = useTexts();
-  const save = useWishChange(async () => {
+  const save = useWishChange('save search', async () => {
     await saveSearch(criteria);
     notify(t.wishes.searchSaved, { to: '/wishlist/searches', text: t.wishes.searches });
   });
@@ -82,7 +83,8 @@ export function Follow({ seller }: { seller: string }) {
   const saved = useQuery({ ...savedSearchesQuery, enabled: !!me }).data?.data.find(
     (one) => one.followed?.id === seller,
   );
-  const toggle = useWishChange(() => (saved ? removeSearch(saved.id) : saveSearch({ seller_id: seller })));
+  const change = (wasOn: boolean) => (wasOn && saved ? removeSearch(saved.id) : saveSearch({ seller_id: seller }));
+  const toggle = useWishChange(`follow ${seller}`, change, !!saved);
   if (me?.id === seller) return null;
   return (
     <Button kind={saved ? 'secondary' : 'primary'} {...toggle}>

@@ -1,5 +1,7 @@
 /** Forms that send their fields to the API and show its refusals at the field that they concern. */
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import './steady_presses';
+
+import { createContext, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { FieldError } from 'react-aria-components/FieldError';
 import { Form as AriaForm } from 'react-aria-components/Form';
 import { Input } from 'react-aria-components/Input';
@@ -9,8 +11,13 @@ import { TextArea } from 'react-aria-components/TextArea';
 import { TextField, type TextFieldProps } from 'react-aria-components/TextField';
 
 import { type FieldProblem, isWeakPassword, Problem } from '../../api/client';
+import { holdPage } from '../../api/prompts';
+import { useMe } from '../../api/queries';
 import { currentLanguage, type Texts, useTexts } from '../../texts/language';
+import { useAfterSignIn } from '../after_sign_in';
 import { Button } from '../button';
+import { discardDraft, useDraft } from '../drafts';
+import { Icon } from '../icons';
 import { ProblemNote } from '../problem';
 
 /** Our own words for the field or the kind of problem. The API's English details serve for the others. */
@@ -44,14 +51,32 @@ interface FormProps {
   /** Further buttons beside the one that submits. */
   actions?: ReactNode;
   label?: string;
+  /** Keeps the text of each `Field` without a `value` under this name (ui/drafts.ts), until the form was sent. */
+  draft?: string;
+  /** A visitor may fill the form in, and signs in to send it. It needs a `draft`. */
+  needsAccount?: boolean;
   children: ReactNode;
 }
 
-export function Form({ submit, isSecondary, onSubmit, resets, actions, label, children }: FormProps) {
+const DraftName = createContext<string | undefined>(undefined);
+
+export function Form({
+  submit,
+  isSecondary,
+  onSubmit,
+  resets,
+  actions,
+  label,
+  draft,
+  needsAccount,
+  children,
+}: FormProps) {
   const t = useTexts();
+  const me = useMe();
   const form = useRef<HTMLFormElement>(null);
   const [error, setError] = useState<Error | null>(null);
   const [isPending, setPending] = useState(false);
+  const sendSignedIn = useAfterSignIn(`send ${draft}`, () => form.current?.requestSubmit());
   const errors = error instanceof Problem ? error.errors : [];
   // React Aria marks corrected fields as invalid again whenever it gets a new object.
   const fieldProblems = useMemo(() => problemsByField(t, errors), [t, error]);
@@ -63,22 +88,26 @@ export function Form({ submit, isSecondary, onSubmit, resets, actions, label, ch
   async function send(event: React.FormEvent<HTMLFormElement>) {
     event.preventDefault();
     if (isPending) return;
+    if (needsAccount && me === null) return sendSignedIn();
     const { submitter } = event.nativeEvent as SubmitEvent;
     const values = Object.fromEntries(new FormData(event.currentTarget, submitter)) as Record<string, string>;
     setPending(true);
     setError(null);
+    const release = holdPage();
     try {
       await onSubmit(values);
       if (resets) form.current?.reset();
+      if (draft) discardDraft(draft);
     } catch (why) {
       setError(why as Error);
     } finally {
+      release();
       setPending(false);
     }
   }
   return (
     <AriaForm ref={form} className="form" aria-label={label} onSubmit={send} validationErrors={fieldProblems}>
-      {children}
+      <DraftName value={draft}>{children}</DraftName>
       {error && errors.length === 0 && <ProblemNote error={error} />}
       <div className="buttons">
         <Button kind={isSecondary ? 'secondary' : 'primary'} type="submit" isPending={isPending}>
@@ -98,19 +127,45 @@ interface FieldProps extends TextFieldProps {
   placeholder?: string;
 }
 
-/**
- * React Aria checks a field again on `change`, which the browser sends when the focus leaves. An error would then
- * vanish between the press and the release of a button, and move the button away from the pointer.
- */
+/** Removes an error as soon as it is corrected. React Aria would check the field only when the focus leaves. */
 export function recheckWhileTyping({ currentTarget: input }: React.FormEvent<HTMLElement>) {
   if (input.getAttribute('aria-invalid') === 'true') input.dispatchEvent(new Event('change'));
 }
 
-export function Field({ label, hint, rows = 1, placeholder, ...props }: FieldProps) {
+export function Field(props: FieldProps) {
+  const form = useContext(DraftName);
+  const isKept = form && props.name && props.value === undefined && props.type !== 'password';
+  return isKept ? <KeptField {...props} draft={`${form}/field ${props.name}`} /> : <PlainField {...props} />;
+}
+
+function KeptField({ draft, ...props }: FieldProps & { draft: string }) {
+  const [text, setText] = useDraft(draft, props.defaultValue ?? '');
+  function change(typed: string) {
+    setText(typed);
+    props.onChange?.(typed);
+  }
+  return <PlainField {...props} value={text} onChange={change} />;
+}
+
+function PlainField({ label, hint, rows = 1, placeholder, ...props }: FieldProps) {
+  const t = useTexts();
+  const [isRevealed, setRevealed] = useState(false);
   return (
-    <TextField {...props} className="field" onInput={recheckWhileTyping}>
+    <TextField {...props} type={isRevealed ? 'text' : props.type} className="field" onInput={recheckWhileTyping}>
       <Label>{label}</Label>
-      {rows > 1 ? <TextArea rows={rows} placeholder={placeholder} /> : <Input placeholder={placeholder} />}
+      {props.type === 'password' ? (
+        <div className="password">
+          <Input autoCapitalize="none" autoCorrect="off" spellCheck={false} />
+          <Button kind="round" aria-pressed={isRevealed} onPress={() => setRevealed(!isRevealed)}>
+            <Icon name="eye" />
+            <span className="hidden">{t.signIn.showPassword}</span>
+          </Button>
+        </div>
+      ) : rows > 1 ? (
+        <TextArea rows={rows} placeholder={placeholder} />
+      ) : (
+        <Input placeholder={placeholder} />
+      )}
       {hint && <Text slot="description">{hint}</Text>}
       <FieldError />
     </TextField>

@@ -1,10 +1,11 @@
 /** Choosing, uploading and arranging pictures. */
 import './uploads.css';
 
-import { type DragEvent, useRef, useState } from 'react';
+import { type DragEvent, useEffect, useRef, useState } from 'react';
 
 import { useTexts } from '../../texts/language';
 import { Button } from '../button';
+import { keepDraftFile, readDraftFile, useDraft } from '../drafts';
 import { Icon } from '../icons';
 import { Photo } from '../photo';
 import { acceptedPictures } from '../photos/decode';
@@ -13,6 +14,7 @@ import { uploadPicture } from '../photos/upload';
 import { ProblemNote, problemText } from '../problem';
 
 interface Upload {
+  /** The id of a picture that was stored before. For an added one, it begins with the time, and names its file. */
   key: string;
   /** Set when the picture is stored. */
   id?: string;
@@ -21,17 +23,34 @@ interface Upload {
   progress?: number;
 }
 
-/** A list of at most `max` pictures. Added files are prepared one after the other, while earlier ones are sent. */
-export function useUploads(max: number, stored: string[] = []) {
+/** The server deletes a picture that nothing shows, so a draft that is older sends its files again. */
+const uploadLifetimeMs = 3_600_000;
+const keysOf = (list: Upload[]) => list.map(({ key }) => key).join();
+
+/**
+ * A list of at most `max` pictures. Added files are prepared one after the other, while earlier ones are sent. With the
+ * name of a `draft`, the list and its files outlast the page.
+ */
+export function useUploads(max: number, stored: string[] = [], draft?: string) {
   const t = useTexts();
-  const [list, setList] = useState<Upload[]>(stored.map((id) => ({ key: id, id })));
+  const storedList: Upload[] = stored.map((id) => ({ key: id, id }));
+  const [kept, keep, discard] = useDraft(draft, storedList);
+  const [list, setList] = useState(storedList);
   const [problems, setProblems] = useState<string[]>([]);
   const latest = useRef(list);
   const preparing = useRef<Promise<unknown>>(Promise.resolve());
   const queue = useRef(Promise.resolve());
-  const added = useRef(0);
   const failures = useRef(0);
-  const change = (next: Upload[]) => setList((latest.current = next));
+  /** Empty after the page is left: uploads that still run must not change the draft of a later page. */
+  const keepLatest = useRef<typeof keep>(undefined);
+  useEffect(() => {
+    keepLatest.current = keep;
+    return () => (keepLatest.current = undefined);
+  });
+  function change(next: Upload[]) {
+    setList((latest.current = next));
+    keepLatest.current?.(next.map(({ key, id }) => ({ key, id })));
+  }
   const remove = (key: string) => change(latest.current.filter((one) => one.key !== key));
   const replace = (next: Upload) => change(latest.current.map((one) => (one.key === next.key ? next : one)));
 
@@ -62,19 +81,37 @@ export function useUploads(max: number, stored: string[] = []) {
       if (ready) URL.revokeObjectURL(ready.preview);
     }
   }
+  function enqueue(file: File, key: string) {
+    const prepared = preparing.current.then(() => prepare(file, key));
+    preparing.current = prepared.catch(() => {}); // `upload` reports the failure
+    queue.current = queue.current.then(() => upload(file.name, key, prepared));
+  }
   function add(files: File[]) {
     if (files.length === 0) return;
     if (max === 1) change([]);
     const room = max - latest.current.length;
     setProblems(files.length > room ? [t.pictures.tooMany({ max })] : []);
     for (const file of files.slice(0, room)) {
-      const key = String(++added.current);
+      const key = `${Date.now()}-${Math.random().toString(36).slice(2)}`;
       change([...latest.current, { key }]);
-      const prepared = preparing.current.then(() => prepare(file, key));
-      preparing.current = prepared.catch(() => {}); // `upload` reports the failure
-      queue.current = queue.current.then(() => upload(file.name, key, prepared));
+      if (draft) void keepDraftFile(key, file);
+      enqueue(file, key);
     }
   }
+  async function resume({ key, id }: Upload, index: number) {
+    if (key === id || (id && Date.now() - parseInt(key) < uploadLifetimeMs)) return;
+    const file = await readDraftFile(key).catch(() => undefined);
+    if (!file) return id ? undefined : remove(key);
+    replace({ key });
+    enqueue(new File([file], t.pictures.nth({ number: index + 1 }), { type: file.type }), key);
+  }
+  // The draft differs from the list when it is opened or discarded.
+  useEffect(() => {
+    if (keysOf(kept) === keysOf(latest.current)) return;
+    setList((latest.current = kept));
+    const resumed = Promise.all(kept.map(resume));
+    queue.current = queue.current.then(async () => void (await resumed));
+  });
   function move(key: string, to: number) {
     const next = latest.current.filter((one) => one.key !== key);
     next.splice(to, 0, ...latest.current.filter((one) => one.key === key));
@@ -86,7 +123,7 @@ export function useUploads(max: number, stored: string[] = []) {
     while (latest.current.some((one) => !one.id)) await queue.current;
     return failures.current === before ? latest.current.map((one) => one.id!) : undefined;
   }
-  return { list, problems, add, remove, move, finish, clear: () => change([]) };
+  return { list, problems, add, remove, move, finish, clear: discard };
 }
 type Uploads = ReturnType<typeof useUploads>;
 

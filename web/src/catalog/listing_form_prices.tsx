@@ -1,0 +1,50 @@
+/** Tells the seller what similar things have sold for. */
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+
+import { api, bodyOf } from '../api/client';
+import { translate } from '../market/storefront';
+import { formatMoney, type Money } from '../texts/format';
+import { useTexts } from '../texts/language';
+import { Button } from '../ui/button';
+import { categoryName } from './category';
+import type { InputProps } from './listing_form_fields';
+
+interface SoldPricesProps {
+  category: string;
+  currency: string;
+  inputs: InputProps[];
+  onChoose: (price: Money) => void;
+}
+
+export function SoldPrices({ category, currency, inputs, onChoose }: SoldPricesProps) {
+  const t = useTexts().sell;
+  // Few sales have exactly the same number or text.
+  const chosen = inputs.filter(({ field, entry }) => field.filter && field.kind === 'choice' && entry.length > 0);
+  const query = { category, currency, field: chosen.map(({ field, entry }) => `${field.id}:${entry[0]}`) };
+  const { data } = useQuery({
+    queryKey: ['sold prices', query],
+    queryFn: () => bodyOf(api.GET('/v1/sold-prices', { params: { query } })),
+    placeholderData: keepPreviousData,
+    staleTime: 600_000,
+  });
+  if (!data?.quartiles) return null;
+  const { low, median, high } = data.quartiles;
+  const short = (price: Money) => formatMoney(price, 'short');
+  const options = chosen
+    .filter(({ field }) => data.matched_fields.includes(field.id))
+    .flatMap(({ field, entry }) => field.options.filter(({ id }) => id === entry[0]));
+  const basis = [categoryName(category), ...options.map(({ names }) => translate(names))].join(', ');
+  return (
+    <div className="form-note">
+      <p>
+        <strong>
+          {low.amount === high.amount
+            ? t.soldForOne({ price: short(median) })
+            : t.soldFor({ low: short(low), high: short(high) })}
+        </strong>
+        <small>{t.soldBasis({ count: data.sales, basis })}</small>
+      </p>
+      <Button onPress={() => onChoose(median)}>{t.takePrice({ price: short(median) })}</Button>
+    </div>
+  );
+}

@@ -1,0 +1,36 @@
+/** Continues what a visitor began, once they have signed in or up. */
+import { useEffect, useRef } from 'react';
+
+import { signInPrompt } from '../api/prompts';
+import { useMe } from '../api/queries';
+
+/** It is in the session storage, because a sign-in at a provider loads the page again. */
+const intentKey = 'intent';
+const intentLifetimeMs = 15 * 60_000;
+
+export const forgetIntent = () => sessionStorage.removeItem(intentKey);
+
+/**
+ * Returns a function that runs `action`. A visitor is asked to sign in first; the component that then has the same
+ * `name` runs its own action, once. The input must be JSON.
+ */
+export function useAfterSignIn<Input = void>(name: string, action: (input: Input) => unknown) {
+  const me = useMe();
+  const isAsking = signInPrompt.useIsOpen(); // a sign-up still records the consents when the account exists
+  const isSignedIn = !!me && !isAsking;
+  const latest = useRef(action);
+  useEffect(() => {
+    latest.current = action;
+  });
+  useEffect(() => {
+    const intent = isSignedIn && JSON.parse(sessionStorage.getItem(intentKey) ?? 'null');
+    if (intent?.name !== name) return;
+    forgetIntent();
+    if (Date.now() - intent.at < intentLifetimeMs) latest.current(intent.input);
+  }, [isSignedIn, name]);
+  return (input: Input) => {
+    if (me !== null) return void action(input);
+    sessionStorage.setItem(intentKey, JSON.stringify({ name, input, at: Date.now() }));
+    void signInPrompt.ask();
+  };
+}
