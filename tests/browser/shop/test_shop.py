@@ -61,7 +61,8 @@ def test_two_people_trade(browse, market):
     button(buyer, "Pay €450.00").click()
     expect(heading(buyer, "It is yours")).to_be_visible()
     link(buyer, "See your order").click()
-    expect(link(buyer, "Red tandem")).to_be_visible()
+    line = buyer.get_by_role("listitem").filter(has_text="1 × €450.00")
+    expect(line).to_contain_text("Red tandem")
 
     link(seller, "Orders").click()
     link(seller, "Sold").click()
