@@ -114,6 +114,18 @@ def test_the_provider_signs_in_and_leads_back(browse, market):
     expect(page.get_by_text("You can sign in with Example ID.")).to_be_visible()
 
 
+def test_a_visitors_heart_is_set_after_the_visit_to_the_provider(browse, market):
+    listing = market.seller().sell(title="Green tandem")
+    page = browse()
+    page.context.add_cookies([
+        {"name": "person", "value": "ivo@example.org", "url": f"http://{market.http}"}])
+    page.goto(f"/listings/{listing['id']}")
+    press(page, "Wishlist: Green tandem")
+    press(page.get_by_role("dialog"), "Continue with Example ID")
+    heart = page.get_by_role("button", name="Wishlist: Green tandem")
+    expect(heart).to_have_attribute("aria-pressed", "true")
+
+
 def test_apple_posts_its_response_and_gives_the_name(browse, tmp_path):
     with Apple(tmp_path) as apple, Node(apple.options()) as node:
         page = browse()

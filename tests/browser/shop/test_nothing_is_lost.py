@@ -85,6 +85,7 @@ def test_after_an_ended_session_one_signs_in_over_the_form_and_it_is_sent(browse
     button(page, "Put it up for sale").tap()
     dialog = page.get_by_role("dialog", name="Sign in")
     expect(field(dialog, "Email")).to_have_value(ada.email)
+    expect(field(dialog, "Password")).to_be_focused()
     sign_in(dialog, ada)
     expect(page.get_by_text("It is for sale now")).to_be_visible()
     [made] = ada.api.get_all("/v1/me/listings")

@@ -91,7 +91,7 @@ export function SignInForm({ next, knownEmail, onDone }: SignInFormProps) {
             defaultValue={knownEmail}
             autoComplete="username"
             isRequired
-            autoFocus
+            autoFocus={!knownEmail}
           />
           <Field
             name="password"
@@ -99,6 +99,7 @@ export function SignInForm({ next, knownEmail, onDone }: SignInFormProps) {
             label={t.account.password}
             autoComplete="current-password"
             isRequired
+            autoFocus={!!knownEmail}
           />
         </Form>
       )}

@@ -13,10 +13,7 @@ import { Icon } from '../ui/icons';
 import { SignInForm } from './sign_in';
 import { SignUpForm } from './sign_up';
 
-function show(dialog: HTMLDialogElement | null) {
-  dialog?.showModal();
-  dialog?.querySelector<HTMLElement>('input:invalid')?.focus(); // the first empty field
-}
+const show = (dialog: HTMLDialogElement | null) => dialog?.showModal();
 const succeed = () => signInPrompt.finish(true);
 function cancel() {
   forgetIntent();
