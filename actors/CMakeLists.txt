@@ -7,10 +7,12 @@ add_library(resalehub_entity STATIC
   entity/row_key.cpp
   entity/state_machine.cpp
   entity/typed_entity.cpp
+  ports/carrier.cpp
   ports/event_rows.cpp
   ports/messaging.cpp
   ports/payout.cpp
   ports/psp.cpp
+  ports/sandbox_carrier.cpp
   ports/sandbox_outbox.cpp
   ports/sandbox_payment.cpp
   ports/sandbox_payout.cpp
@@ -94,14 +96,18 @@ add_library(resalehub_actors STATIC
   accounts/quota.cpp
   accounts/user.cpp
   accounts/user_access_rules.cpp
+  accounts/user_address.cpp
   accounts/user_name.cpp
   accounts/user_queries.cpp
   accounts/user_sign_in_rules.cpp
+  catalog/delivery_ways.cpp
   catalog/import_job.cpp
   catalog/listing.cpp
   catalog/listing_ads.cpp
   catalog/listing_batch.cpp
   catalog/listing_check.cpp
+  catalog/listing_delivery.cpp
+  catalog/listing_editions.cpp
   catalog/listing_events.cpp
   catalog/listing_import.cpp
   catalog/listing_review.cpp
@@ -110,6 +116,7 @@ add_library(resalehub_actors STATIC
   catalog/question.cpp
   catalog/saved_searches.cpp
   catalog/search.cpp
+  catalog/sold_prices.cpp
   catalog/vacation.cpp
   catalog/watchers.cpp
   catalog/wishlist.cpp
@@ -122,6 +129,7 @@ add_library(resalehub_actors STATIC
   community/room_events.cpp
   community/room_list.cpp
   market/active_settings.cpp
+  market/delivery_table.cpp
   market/fee_formula.cpp
   market/fees.cpp
   market/field_check.cpp
@@ -133,6 +141,7 @@ add_library(resalehub_actors STATIC
   market/palette.cpp
   market/presets.cpp
   market/settings_check.cpp
+  shipping/shipment.cpp
   staff/moderation_case.cpp
   staff/support_ticket.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/preset_files.cpp
@@ -159,22 +168,32 @@ add_library(resalehub_actors STATIC
   staff/approval.cpp
   staff/rule_book.cpp
   staff/rule_matcher.cpp
+  trade/bundle_discount.cpp
   trade/cart.cpp
   trade/checkout.cpp
+  trade/checkout_delivery.cpp
   trade/checkout_saga.cpp
-  trade/coupon.cpp
-  trade/coupon_counter.cpp
-  trade/coupon_uses.cpp
+  trade/coupons/coupon.cpp
+  trade/coupons/coupon_counter.cpp
+  trade/coupons/coupon_uses.cpp
   trade/departure.cpp
   trade/dispute.cpp
   trade/fee_preview.cpp
   trade/offer.cpp
+  trade/offer_items.cpp
   trade/order.cpp
   trade/order_amounts.cpp
+  trade/order_events.cpp
+  trade/order_labels.cpp
+  trade/order_refunds.cpp
+  trade/order_returns.cpp
   trade/order_shares.cpp
+  trade/order_table.cpp
+  trade/order_view.cpp
   trade/pricing.cpp
   trade/sale_line.cpp
   trade/sale_terms.cpp
+  trade/tracking_links.cpp
   verify/comparisons.cpp
   verify/external_sort.cpp
   verify/invariants.cpp

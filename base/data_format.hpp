@@ -51,6 +51,16 @@ constexpr bool has_automatic_partitions(std::uint32_t format) { return format >=
 constexpr bool has_compact_rows(std::uint32_t format) { return format >= 7; }
 /// A checkout may be created and completed by one command.
 constexpr bool has_purchase_at_once(std::uint32_t format) { return format >= 7; }
+/// The market may have a table of parcel sizes, and a listing a size and countries.
+constexpr bool has_delivery_table(std::uint32_t format) { return format >= 7; }
+/// Orders may have shipments with labels, and the ledger may have postage.
+constexpr bool has_labels(std::uint32_t format) { return format >= 7; }
+/// An offer may cover several listings, and sellers may give discounts by the number of items.
+constexpr bool has_bundles(std::uint32_t format) { return format >= 7; }
+/// A room may have the offers and orders of its two members.
+constexpr bool has_deal_threads(std::uint32_t format) { return format >= 7; }
+/// Listings may keep what they were when sold, and returns and disputes may have photos.
+constexpr bool has_kept_sales(std::uint32_t format) { return format >= 7; }
 
 /// Returns a problem if the cluster's format is older than `needed`.
 inline std::optional<problem> require_format(std::uint32_t cluster_format, std::uint32_t needed) {

@@ -137,6 +137,7 @@ add_library(resalehub_gateway STATIC
   api/catalog/picture_decoder.cpp
   api/catalog/picture_upload.cpp
   api/catalog/pictures.cpp
+  api/catalog/sold_prices.cpp
   api/catalog/webp_encoder.cpp
   api/catalog/questions.cpp
   api/catalog/saved_searches.cpp
@@ -146,8 +147,10 @@ add_library(resalehub_gateway STATIC
   api/catalog/vacations.cpp
   api/catalog/wishlists.cpp
   api/community/blocks.cpp
+  api/community/deal_thread.cpp
   api/community/mail_status.cpp
   api/community/message_search.cpp
+  api/community/notice_lookup.cpp
   api/community/notifications.cpp
   api/community/reviews.cpp
   api/community/rooms.cpp
@@ -198,17 +201,23 @@ add_library(resalehub_gateway STATIC
   api/shared/picture_files.cpp
   api/shared/screening.cpp
   api/shared/sms_text.cpp
+  api/shipping/carrier_calls.cpp
+  api/shipping/carriers.cpp
+  api/shipping/sandbox_shipments.cpp
+  api/shipping/shipments.cpp
   api/staff/approvals.cpp
   api/staff/audit_log.cpp
   api/staff/moderation_cases.cpp
   api/staff/moderation_rules.cpp
   api/staff/staff.cpp
   api/staff/support_tickets.cpp
+  api/trade/bundle_discounts.cpp
   api/trade/carts.cpp
   api/trade/checkouts.cpp
   api/trade/coupons.cpp
   api/trade/disputes.cpp
   api/trade/offers.cpp
+  api/trade/order_records.cpp
   api/trade/orders.cpp
   gateway.cpp
   gateway_settings.cpp
@@ -270,6 +279,12 @@ add_library(resalehub_drivers STATIC
   providers/otlp_exporter.cpp
   providers/s3_bucket.cpp
   providers/payment_provider.cpp
+  providers/sandbox_post/label_pdf.cpp
+  providers/sandbox_post/port.cpp
+  providers/sendcloud/api.cpp
+  providers/sendcloud/labels.cpp
+  providers/sendcloud/provider.cpp
+  providers/sendcloud/services.cpp
   providers/stripe/accounts.cpp
   providers/stripe/api.cpp
   providers/stripe/limits.cpp
@@ -283,5 +298,6 @@ add_library(resalehub_drivers STATIC
   providers/web_push.cpp
   providers/webhook_sender.cpp
 )
-target_link_libraries(resalehub_drivers PUBLIC resalehub_providers resalehub_gateway PRIVATE curl)
+target_link_libraries(resalehub_drivers
+  PUBLIC resalehub_providers resalehub_gateway PRIVATE curl icui18n icuuc)
 set_target_properties(resalehub_drivers PROPERTIES IS_COLD ON)

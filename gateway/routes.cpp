@@ -14,6 +14,7 @@ api_resource market_picture_routes();
 api_resource going_live_routes();
 api_resource mail_status_routes();
 api_resource search_routes();
+api_resource sold_price_routes();
 api_resource api_key_routes();
 api_resource staff_routes();
 api_resource audit_log_routes();
@@ -25,6 +26,7 @@ api_resource monitoring_routes();
 api_resource cluster_admin_routes();
 api_resource backup_routes();
 api_resource sandbox_payment_routes();
+api_resource carrier_routes();
 
 /// entity_kinds.inc names this function for entity kinds that clients cannot reach.
 api_resource no_routes() { return {.name = {}, .description = {}}; }
@@ -55,8 +57,9 @@ const std::vector<api_resource>& api_resources() {
 #include "actors/entity_kinds.inc"
 #undef ENTITY_KIND
           mail_status_routes, public_settings_routes, market_picture_routes, going_live_routes,
-          search_routes, live_channel_routes, documentation_routes, monitoring_routes,
-          cluster_admin_routes, backup_routes, book_routes, fee_routes, sandbox_payment_routes})
+          search_routes, sold_price_routes, live_channel_routes, documentation_routes,
+          monitoring_routes, cluster_admin_routes, backup_routes, book_routes, fee_routes,
+          carrier_routes, sandbox_payment_routes})
       if (auto one = function(); !one.routes.empty()) out.push_back(std::move(one));
     for (auto& group : out) complete_routes(group);
     return out;

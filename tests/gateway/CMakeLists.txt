@@ -16,6 +16,7 @@ resalehub_test(gateway
   api/catalog/market_test.cpp
   api/catalog/questions_test.cpp
   api/catalog/search_fields_test.cpp
+  api/catalog/sold_prices_test.cpp
   api/catalog/wishes_test.cpp
   api/community/chat_test.cpp
   api/live/live_connection_test.cpp

@@ -48,6 +48,6 @@ test.each([
   ['fr-CA', 'fr-CA', 'Vendre'],
   ['pl', 'en', 'Sell'],
 ])('%s gets the rules of %s and the text "%s"', async (language, locale, sell) => {
-  expect(await loadTextFile('shop', language)).toMatchObject({ locale, messages: { nav: { sell } } });
+  expect(await loadTextFile('first', language)).toMatchObject({ locale, messages: { nav: { sell } } });
   expect((await loadAllMessages(language))['nav.sell']).toBe(sell);
 });

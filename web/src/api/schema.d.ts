@@ -272,6 +272,38 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/disputes/{id}/evidence": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_disputes_id_evidence"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/disputes/{id}/photos/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_disputes_id_photos_number"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/legal": {
         parameters: {
             query?: never;
@@ -464,6 +496,54 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/orders/{id}/items": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_orders_id_items"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/orders/{id}/items/{line}/pictures/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_orders_id_items_line_pictures_number"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/orders/{id}/return/photos/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_orders_id_return_photos_number"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/payments": {
         parameters: {
             query?: never;
@@ -574,6 +654,22 @@ export interface paths {
         options?: never;
         head?: never;
         patch: operations["patch_v1_admin_rules_id"];
+        trace?: never;
+    };
+    "/v1/admin/shipments/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_shipments_id"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
         trace?: never;
     };
     "/v1/admin/support-tickets": {
@@ -1312,6 +1408,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/carts/{id}/delivery": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_carts_id_delivery"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/carts/{id}/items": {
         parameters: {
             query?: never;
@@ -1680,6 +1792,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/disputes/{id}/photos/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_disputes_id_photos_number"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/disputes/{id}/propose": {
         parameters: {
             query?: never;
@@ -1786,6 +1914,22 @@ export interface paths {
         get: operations["get_v1_exports_ndjson"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/hooks/carrier/{provider}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_hooks_carrier_provider"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1978,6 +2122,22 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["post_v1_listings_id_close"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/listings/{id}/delivery": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_listings_id_delivery"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -2480,6 +2640,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/me/order-summary": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_me_order_summary"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/me/passkey-challenge": {
         parameters: {
             query?: never;
@@ -2617,6 +2793,22 @@ export interface paths {
         };
         get: operations["get_v1_me_seller_balance"];
         put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/me/seller/bundle-discounts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put: operations["put_v1_me_seller_bundle_discounts"];
         post?: never;
         delete?: never;
         options?: never;
@@ -2921,7 +3113,7 @@ export interface paths {
         };
         get: operations["get_v1_offers"];
         put?: never;
-        post?: never;
+        post: operations["post_v1_offers"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3120,6 +3312,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/orders/{id}/cancel-label": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_orders_id_cancel_label"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/orders/{id}/cancel-return": {
         parameters: {
             query?: never;
@@ -3146,6 +3354,22 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["post_v1_orders_id_confirm_receipt"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/orders/{id}/conversation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_orders_id_conversation"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3194,6 +3418,54 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["post_v1_orders_id_hand_over"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/orders/{id}/items": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_orders_id_items"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/orders/{id}/items/{line}/pictures/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_orders_id_items_line_pictures_number"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/orders/{id}/label": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_orders_id_label"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3264,6 +3536,38 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/orders/{id}/return-label": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_orders_id_return_label"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/orders/{id}/return/photos/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_orders_id_return_photos_number"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/orders/{id}/reviews": {
         parameters: {
             query?: never;
@@ -3274,6 +3578,22 @@ export interface paths {
         get: operations["get_v1_orders_id_reviews"];
         put?: never;
         post: operations["post_v1_orders_id_reviews"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/orders/{id}/set-return-address": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_orders_id_set_return_address"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3416,6 +3736,22 @@ export interface paths {
             cookie?: never;
         };
         get: operations["get_v1_payouts_id_items"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/pickup-points": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_pickup_points"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3600,6 +3936,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/rooms/{id}/deal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_rooms_id_deal"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/rooms/{id}/messages": {
         parameters: {
             query?: never;
@@ -3680,6 +4032,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/sandbox/shipments/{id}/scans": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_sandbox_shipments_id_scans"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/search": {
         parameters: {
             query?: never;
@@ -3704,6 +4072,54 @@ export interface paths {
             cookie?: never;
         };
         get: operations["get_v1_search_suggest"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/shipments/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_shipments_id"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/shipments/{id}/label": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_shipments_id_label"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/sold-prices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_sold_prices"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3848,6 +4264,22 @@ export interface paths {
             cookie?: never;
         };
         get: operations["get_v1_users_id"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/users/{id}/bundle-discounts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_users_id_bundle_discounts"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4178,6 +4610,8 @@ export interface components {
             withdrawn: number;
             seller_debts: number;
             withdrawable: number;
+            postage: number;
+            carrier_charges: number;
         };
         books_difference: {
             source_id: string | null;
@@ -4194,6 +4628,20 @@ export interface components {
             differences: components["schemas"]["books_difference"][];
             difference_count: number;
             recent_differences: number;
+        };
+        bundle_discount_tier: {
+            items_min: number;
+            percent_off: number;
+        };
+        bundle_discount_tier_list: {
+            tiers: components["schemas"]["bundle_discount_tier"][];
+        };
+        bundle_discount_tier_list_request: {
+            tiers: components["schemas"]["bundle_discount_tier_request"][];
+        };
+        bundle_discount_tier_request: {
+            items_min: number;
+            percent_off: number;
         };
         campaign_day_figures: {
             day: string;
@@ -4242,9 +4690,22 @@ export interface components {
             version: number;
             allowed_actions: string[];
         };
+        carrier_port_nearby_point: {
+            point: components["schemas"]["pickup_point"];
+            is_locker: boolean;
+            distance_m: number | null;
+            opening_hours: string[];
+        };
+        carrier_port_scan: {
+            kind: "accepted" | "in_transit" | "out_for_delivery" | "ready_for_pickup" | "delivery_failed" | "delivered" | "returned_to_sender";
+            at: string;
+        };
         cart_add_item_body_request: {
             listing_id: string;
             quantity: number;
+        };
+        cart_delivery_list: {
+            data: components["schemas"]["cart_seller_delivery"][];
         };
         cart_item_body_request: {
             quantity?: number | null;
@@ -4267,6 +4728,10 @@ export interface components {
             new_buyer_price: components["schemas"]["money"] | null;
             reason: ("classified_ad" | "currency_not_allowed") | null;
         };
+        cart_seller_delivery: {
+            seller_id: string;
+            ways: components["schemas"]["delivery_ways"];
+        };
         cart_totals_view: {
             items: components["schemas"]["money"];
             discount: components["schemas"]["money"];
@@ -4283,6 +4748,7 @@ export interface components {
             totals: components["schemas"]["cart_totals_view"];
             version: number;
             allowed_actions: string[];
+            bundle_discounts: components["schemas"]["pricing_bundle_discount_view"][];
         };
         category_list: {
             data: components["schemas"]["market_category"][];
@@ -4292,7 +4758,7 @@ export interface components {
             data: components["schemas"]["checklist_item"][];
         };
         checklist_item: {
-            item: "settings" | "legal_pages" | "mail" | "payments" | "backups";
+            item: "settings" | "legal_pages" | "mail" | "payments" | "backups" | "labels";
             status: "done" | "open" | "not_needed";
             missing: string[];
         };
@@ -4306,6 +4772,7 @@ export interface components {
         checkout_shipping_choice_request: {
             seller_id: string;
             method: "standard" | "express" | "pickup";
+            pickup_point?: components["schemas"]["pickup_point_request"] | null;
         };
         checkout_start_body_request: {
             cart_id?: string | null;
@@ -4342,6 +4809,7 @@ export interface components {
             is_payment_clearing: boolean;
             decline_code: string | null;
             dropped_payment_id: string | null;
+            bundle_discounts: components["schemas"]["pricing_bundle_discount_view"][];
         };
         code_entry_request: {
             otp_id: string;
@@ -4417,6 +4885,22 @@ export interface components {
             version: number;
             allowed_actions: string[];
         };
+        delivery_terms: {
+            size: string | null;
+            from: string | null;
+            countries: string[];
+        };
+        delivery_terms_request: {
+            size?: string | null;
+            from?: string | null;
+            countries?: string[];
+        };
+        delivery_ways: {
+            options: components["schemas"]["shipping_option"][];
+            parcel: components["schemas"]["sized_parcel"] | null;
+            is_arranged: boolean;
+            country: string | null;
+        };
         device_list: {
             data: components["schemas"]["inbox_device_view"][];
             application_server_key: string;
@@ -4424,10 +4908,15 @@ export interface components {
         dispute_acceptance_body_request: {
             number: number;
         };
-        dispute_claim_request: {
+        dispute_evidence_body_request: {
+            text?: string | null;
+            photos?: string[] | null;
+        };
+        dispute_opening_body_request: {
             reason: "not_received" | "not_as_described" | "damaged" | "counterfeit" | "other";
             desired_outcome?: ("refund_full" | "refund_partial" | "return_then_refund" | "replacement" | "release") | null;
             description?: string | null;
+            photos?: string[] | null;
         };
         dispute_proposal: {
             number: number;
@@ -4452,6 +4941,7 @@ export interface components {
             text: string;
             created_at: string;
             from_chat: boolean;
+            photos: string[];
         };
         dispute_text_body_request: {
             text: string;
@@ -4475,6 +4965,7 @@ export interface components {
             chargeback_open: boolean;
             version: number;
             allowed_actions: string[];
+            photos: string[];
         };
         earning_view: {
             id: string;
@@ -4676,6 +5167,14 @@ export interface components {
             kid: string;
             x: string;
         };
+        label_terms: {
+            size: string;
+            weight_grams: number;
+            length_cm: number;
+            width_cm: number;
+            height_cm: number;
+            pickup_point: components["schemas"]["pickup_point"] | null;
+        };
         legal_page_body_request: {
             page: "terms" | "privacy" | "imprint";
             text: components["schemas"]["legal_page_texts_request"];
@@ -4746,6 +5245,7 @@ export interface components {
             fields?: {
                 [key: string]: unknown;
             } | null;
+            delivery?: components["schemas"]["delivery_terms_request"] | null;
             quantity: number;
         };
         listing_edit_body_request: {
@@ -4762,9 +5262,15 @@ export interface components {
             fields?: ({
                 [key: string]: unknown;
             } | null) | null;
+            delivery?: (components["schemas"]["delivery_terms_request"] | null) | null;
         };
         listing_mark_body_request: {
             mark: "available" | "reserved" | "sold";
+        };
+        listing_price_quartiles: {
+            low: components["schemas"]["money"];
+            median: components["schemas"]["money"];
+            high: components["schemas"]["money"];
         };
         listing_view: {
             id: string;
@@ -4783,6 +5289,7 @@ export interface components {
             fields: {
                 [key: string]: unknown;
             } | null;
+            delivery: components["schemas"]["delivery_terms"] | null;
             quantity: number;
             available: number;
             status: "absent" | "draft" | "published" | "paused" | "sold_out" | "closed" | "removed" | "pending_review" | "changes_requested" | "rejected";
@@ -4874,6 +5381,34 @@ export interface components {
             on_action: string;
             action_soft: string;
         };
+        market_delivery_table: {
+            sizes: components["schemas"]["market_parcel_size"][];
+            zones: components["schemas"]["market_delivery_zone"][];
+            pickup_categories: string[];
+        };
+        market_delivery_table_request: {
+            sizes?: components["schemas"]["market_parcel_size_request"][];
+            zones?: components["schemas"]["market_delivery_zone_request"][];
+            pickup_categories?: string[];
+        };
+        market_delivery_zone: {
+            id: string;
+            names: {
+                [key: string]: string;
+            };
+            domestic: boolean;
+            countries: string[];
+            prices: components["schemas"]["market_parcel_price"][];
+        };
+        market_delivery_zone_request: {
+            id?: string;
+            names?: {
+                [key: string]: string;
+            };
+            domestic?: boolean;
+            countries?: string[];
+            prices?: components["schemas"]["market_parcel_price_request"][];
+        };
         market_fee_quote: {
             price: components["schemas"]["money"];
             buyer_fee: components["schemas"]["money"];
@@ -4960,6 +5495,7 @@ export interface components {
             categories: components["schemas"]["market_category"][];
             classified_days: number;
             fees: components["schemas"]["market_fee_rule"][];
+            delivery: components["schemas"]["market_delivery_table"] | null;
         };
         market_market_settings_request: {
             name: string;
@@ -4980,6 +5516,7 @@ export interface components {
             categories: components["schemas"]["market_category_request"][];
             classified_days: number;
             fees: components["schemas"]["market_fee_rule_request"][];
+            delivery?: components["schemas"]["market_delivery_table_request"] | null;
         };
         market_offered_language: {
             code: string;
@@ -5052,9 +5589,48 @@ export interface components {
             light: components["schemas"]["market_colour_scheme"];
             dark: components["schemas"]["market_colour_scheme"];
         };
+        market_parcel_price: {
+            size: string;
+            price: components["schemas"]["money"];
+        };
+        market_parcel_price_request: {
+            size: string;
+            price: components["schemas"]["price"];
+        };
+        market_parcel_size: {
+            id: string;
+            names: {
+                [key: string]: string;
+            };
+            examples: {
+                [key: string]: string;
+            };
+            weight_g: number;
+            length_cm: number;
+            width_cm: number;
+            height_cm: number;
+            categories: string[];
+            retired: boolean;
+        };
+        market_parcel_size_request: {
+            id?: string;
+            names?: {
+                [key: string]: string;
+            };
+            examples?: {
+                [key: string]: string;
+            };
+            weight_g?: number;
+            length_cm?: number;
+            width_cm?: number;
+            height_cm?: number;
+            categories?: string[];
+            retired?: boolean;
+        };
         market_preset: {
             id: string;
             categories: components["schemas"]["market_category"][];
+            delivery: components["schemas"]["market_delivery_table"];
         };
         market_storefront: {
             revision: number;
@@ -5078,6 +5654,7 @@ export interface components {
             classified_days: number;
             fees: components["schemas"]["market_fee_rule"][];
             has_checkout: boolean;
+            delivery: components["schemas"]["market_delivery_table"] | null;
         };
         messaging_push_keys_request: {
             p256dh: string;
@@ -5185,9 +5762,20 @@ export interface components {
             channels: ("inbox" | "email" | "sms" | "push")[];
             created_at: string;
             seen_at: string | null;
+            image: string | null;
         };
         notifications_read_body_request: {
             up_to: number;
+        };
+        offer_bundle_body_request: {
+            listing_ids: string[];
+            amount: components["schemas"]["price"];
+        };
+        offer_bundle_item: {
+            listing_id: string;
+            title: string;
+            list_price: components["schemas"]["money"];
+            amount: components["schemas"]["money"];
         };
         offer_counter_body_request: {
             amount: components["schemas"]["price"];
@@ -5221,6 +5809,7 @@ export interface components {
             allowed_actions: string[];
             buyer_price: components["schemas"]["money"];
             seller_gets: components["schemas"]["money"] | null;
+            bundle: components["schemas"]["offer_bundle_item"][];
         };
         oidc_callback_request: {
             flow: string;
@@ -5263,9 +5852,19 @@ export interface components {
         onboarding_body_request: {
             country?: string | null;
         };
+        order_approval_body_request: {
+            address?: components["schemas"]["user_address_request"] | null;
+            postage_paid_by?: ("buyer" | "seller") | null;
+            lines?: components["schemas"]["order_chosen_line_request"][] | null;
+            reason?: string | null;
+        };
         order_chosen_line_request: {
             line_id: string;
             quantity: number;
+        };
+        order_counts: {
+            orders: number;
+            need_action: number;
         };
         order_fee_comparison: {
             currency: string;
@@ -5284,6 +5883,9 @@ export interface components {
             shipment: components["schemas"]["order_parcel"] | null;
             pickup_code: string | null;
             pickup_tries_left: number | null;
+            tracking_url: string | null;
+            late_at: string | null;
+            is_arranged: boolean;
         };
         order_group_view: {
             id: string;
@@ -5301,6 +5903,29 @@ export interface components {
             refund_id: string | null;
             amount: components["schemas"]["money"] | null;
             cause: ("cancelled" | "returned" | "dispute" | "by_seller" | "by_operator" | "remainder") | null;
+        };
+        order_label_body_request: {
+            name: string;
+            line1: string;
+            line2?: string | null;
+            postal_code: string;
+            city: string;
+            country: string;
+            phone?: string | null;
+            region?: string | null;
+        };
+        order_label_view: {
+            shipment_id: string;
+            status: "absent" | "buying" | "failed" | "ready" | "in_transit" | "delivered" | "lost" | "returned" | "voiding" | "voided";
+        };
+        order_labels_view: {
+            parcel: components["schemas"]["label_terms"];
+            price: components["schemas"]["money"];
+            outbound: components["schemas"]["order_label_view"] | null;
+            return: components["schemas"]["order_label_view"] | null;
+            withheld: components["schemas"]["money"];
+            postage: components["schemas"]["money"] | null;
+            from_balance: components["schemas"]["money"] | null;
         };
         order_parcel: {
             carrier: string;
@@ -5324,14 +5949,29 @@ export interface components {
         order_rejection_body_request: {
             reason: string;
         };
+        order_return_address_body_request: {
+            name: string;
+            line1: string;
+            line2?: string | null;
+            postal_code: string;
+            city: string;
+            country: string;
+            phone?: string | null;
+            region?: string | null;
+        };
         order_return_body_request: {
             reason: string;
             lines?: components["schemas"]["order_chosen_line_request"][] | null;
+            photos?: string[] | null;
         };
         order_return_view: {
             reason: string | null;
             rejection: string | null;
             shipment: components["schemas"]["order_parcel"] | null;
+            tracking_url: string | null;
+            photos: string[];
+            address: components["schemas"]["user_address"] | null;
+            postage_paid_by: ("buyer" | "seller") | null;
         };
         order_reviews: {
             data: components["schemas"]["review_view"][];
@@ -5352,6 +5992,11 @@ export interface components {
             paid: components["schemas"]["money"];
             refunded_quantity: number;
             return_quantity: number;
+            declined_quantity: number;
+        };
+        order_summary: {
+            buyer: components["schemas"]["order_counts"];
+            seller: components["schemas"]["order_counts"];
         };
         order_timer_view: {
             type: "placed" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "dispute_ended" | "return_requested" | "return_rejected" | "return_approved" | "return_shipped" | "return_cancelled" | "returned" | "refund_requested" | "ship_reminded" | "receipt_reminded" | "return_incomplete" | "charged_back" | "chargeback_reversed" | "refunded_by_provider" | "refund_reversed";
@@ -5390,6 +6035,8 @@ export interface components {
             version: number;
             allowed_actions: string[];
             holds_until_completed: boolean;
+            needs_action: boolean;
+            labels: components["schemas"]["order_labels_view"] | null;
         };
         page_position: {
             next_cursor: string | null;
@@ -5509,6 +6156,27 @@ export interface components {
             id: string;
             display_name: string;
         };
+        pickup_point: {
+            id: string;
+            carrier: string;
+            name: string;
+            street: string;
+            postal_code: string;
+            city: string;
+            country: string;
+        };
+        pickup_point_list: {
+            data: components["schemas"]["carrier_port_nearby_point"][];
+        };
+        pickup_point_request: {
+            id: string;
+            carrier: string;
+            name: string;
+            street: string;
+            postal_code: string;
+            city: string;
+            country: string;
+        };
         picture_view: {
             id: string;
             url: string;
@@ -5548,6 +6216,11 @@ export interface components {
             amount: number;
             currency: string;
         };
+        pricing_bundle_discount_view: {
+            seller_id: string;
+            percent_off: number;
+            amount: components["schemas"]["money"];
+        };
         pricing_discount_view: {
             code: string;
             amount: components["schemas"]["money"];
@@ -5556,6 +6229,8 @@ export interface components {
             seller_id: string;
             options: components["schemas"]["shipping_option"][];
             method: "standard" | "express" | "pickup";
+            parcel: components["schemas"]["sized_parcel"] | null;
+            pickup_point: components["schemas"]["pickup_point"] | null;
         };
         pricing_totals_view: {
             items: components["schemas"]["money"];
@@ -5641,6 +6316,11 @@ export interface components {
             listing_id: string | null;
             order_id: string | null;
         };
+        room_deal: {
+            offer_ids: string[];
+            order_ids: string[];
+            questions: components["schemas"]["question_view"][];
+        };
         room_edit_body_request: {
             text: string;
         };
@@ -5692,6 +6372,8 @@ export interface components {
             updated_at: string;
             version: number;
             partner_restricted: boolean;
+            latest_offer_id: string | null;
+            latest_order_id: string | null;
         };
         rule_book_edit_body_request: {
             name?: string | null;
@@ -5736,6 +6418,9 @@ export interface components {
         sandbox_bank_view: {
             behaviour: "pays" | "delays" | "times_out" | "refuses" | "fails" | "returns" | "restricted" | "rejected" | "lacks_funds" | "abroad" | "closed";
             movements: components["schemas"]["sandbox_bank_movement"][];
+        };
+        sandbox_carrier_play_request: {
+            kind: "accepted" | "in_transit" | "out_for_delivery" | "ready_for_pickup" | "delivery_failed" | "delivered" | "returned_to_sender";
         };
         saved_searches_list: {
             data: components["schemas"]["saved_searches_view"][];
@@ -5833,6 +6518,23 @@ export interface components {
             token_type: string;
             expires_in: number;
         };
+        shipment_view: {
+            id: string;
+            order_id: string;
+            is_return: boolean;
+            status: "absent" | "buying" | "failed" | "ready" | "in_transit" | "delivered" | "lost" | "returned" | "voiding" | "voided";
+            carrier: string | null;
+            tracking_number: string | null;
+            tracking_url: string | null;
+            bought_at: string | null;
+            scans: components["schemas"]["carrier_port_scan"][];
+            failure: ("no_service" | "invalid_address" | "unknown_label" | "other") | null;
+            failure_detail: string | null;
+            cost: components["schemas"]["money"] | null;
+            trouble: ("refused" | "no_answer" | "not_voided" | "scanned_after_void" | "lost") | null;
+            created_at: string;
+            version: number;
+        };
         shipping_option: {
             method: "standard" | "express" | "pickup";
             price: components["schemas"]["money"];
@@ -5869,6 +6571,34 @@ export interface components {
         similar_listings: {
             hits: components["schemas"]["search_hit_view"][];
             page: components["schemas"]["page_position"];
+        };
+        sized_parcel: {
+            size: string;
+            from: string;
+            weight_g: number;
+            length_cm: number;
+            width_cm: number;
+            height_cm: number;
+        };
+        sold_item: {
+            line_id: string;
+            listing_id: string;
+            title: string;
+            description: string;
+            category: string;
+            condition: "new" | "like_new" | "good" | "fair" | "poor";
+            fields: {
+                [key: string]: unknown;
+            };
+            pictures: string[];
+        };
+        sold_item_list: {
+            data: components["schemas"]["sold_item"][];
+        };
+        sold_prices_view: {
+            quartiles: components["schemas"]["listing_price_quartiles"] | null;
+            sales: number;
+            matched_fields: string[];
         };
         started_places_upload: {
             token: string;
@@ -6779,6 +7509,76 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_disputes_id_evidence: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["dispute_statement"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_disputes_id_photos_number: {
+        parameters: {
+            query?: {
+                width?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/*": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     post_v1_admin_legal: {
         parameters: {
             query?: never;
@@ -7154,6 +7954,100 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_orders_id_items: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["sold_item_list"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_orders_id_items_line_pictures_number: {
+        parameters: {
+            query?: {
+                width?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+                line: string;
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/*": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_orders_id_return_photos_number: {
+        parameters: {
+            query?: {
+                width?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/*": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_admin_payments: {
         parameters: {
             query?: {
@@ -7431,6 +8325,43 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["rule_book_rule"];
                 };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_shipments_id: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-None-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["shipment_view"];
+                };
+            };
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             400: {
                 headers: {
@@ -9157,6 +10088,37 @@ export interface operations {
             };
         };
     };
+    get_v1_carts_id_delivery: {
+        parameters: {
+            query?: {
+                country?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["cart_delivery_list"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     post_v1_carts_id_items: {
         parameters: {
             query?: never;
@@ -10106,7 +11068,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["dispute_text_body_request"];
+                "application/json": components["schemas"]["dispute_evidence_body_request"];
             };
         };
         responses: {
@@ -10189,6 +11151,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["dispute_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_disputes_id_photos_number: {
+        parameters: {
+            query?: {
+                width?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/*": string;
                 };
             };
             400: {
@@ -10417,6 +11411,35 @@ export interface operations {
                 content: {
                     "application/x-ndjson": string;
                 };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_hooks_carrier_provider: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                provider: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             400: {
                 headers: {
@@ -10942,6 +11965,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["listing_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_listings_id_delivery: {
+        parameters: {
+            query?: {
+                country?: string;
+                quantity?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["delivery_ways"];
                 };
             };
             400: {
@@ -12241,6 +13296,33 @@ export interface operations {
             };
         };
     };
+    get_v1_me_order_summary: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["order_summary"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     post_v1_me_passkey_challenge: {
         parameters: {
             query?: never;
@@ -12529,6 +13611,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["balance_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    put_v1_me_seller_bundle_discounts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["bundle_discount_tier_list_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["bundle_discount_tier_list"];
                 };
             };
             400: {
@@ -13294,6 +14407,7 @@ export interface operations {
         parameters: {
             query?: {
                 role?: "buyer" | "seller";
+                listing_id?: string;
                 limit?: number;
                 cursor?: string;
             };
@@ -13315,6 +14429,39 @@ export interface operations {
                             has_more: boolean;
                         };
                     };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_offers: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["offer_bundle_body_request"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["offer_view"];
                 };
             };
             400: {
@@ -13564,6 +14711,8 @@ export interface operations {
         parameters: {
             query?: {
                 role?: "buyer" | "seller";
+                status?: ("paid" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "return_requested" | "return_rejected" | "returning" | "return_shipped")[];
+                needs_action?: "true";
                 limit?: number;
                 cursor?: string;
             };
@@ -13682,7 +14831,7 @@ export interface operations {
         };
         requestBody?: {
             content: {
-                "application/json": components["schemas"]["empty_body_request"];
+                "application/json": components["schemas"]["order_approval_body_request"];
             };
         };
         responses: {
@@ -13705,6 +14854,41 @@ export interface operations {
         };
     };
     post_v1_orders_id_cancel: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["order_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_orders_id_cancel_label: {
         parameters: {
             query?: never;
             header?: {
@@ -13809,6 +14993,41 @@ export interface operations {
             };
         };
     };
+    post_v1_orders_id_conversation: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["room_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     post_v1_orders_id_disputes: {
         parameters: {
             query?: never;
@@ -13823,7 +15042,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["dispute_claim_request"];
+                "application/json": components["schemas"]["dispute_opening_body_request"];
             };
         };
         responses: {
@@ -13894,6 +15113,103 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["order_hand_over_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["order_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_orders_id_items: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["sold_item_list"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_orders_id_items_line_pictures_number: {
+        parameters: {
+            query?: {
+                width?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+                line: string;
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/*": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_orders_id_label: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["order_label_body_request"];
             };
         };
         responses: {
@@ -14055,6 +15371,73 @@ export interface operations {
             };
         };
     };
+    post_v1_orders_id_return_label: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["order_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_orders_id_return_photos_number: {
+        parameters: {
+            query?: {
+                width?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/*": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_orders_id_reviews: {
         parameters: {
             query?: never;
@@ -14108,6 +15491,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["review_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_orders_id_set_return_address: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["order_return_address_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["order_view"];
                 };
             };
             400: {
@@ -14429,6 +15847,38 @@ export interface operations {
                             has_more: boolean;
                         };
                     };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_pickup_points: {
+        parameters: {
+            query?: {
+                country?: string;
+                postal_code?: string;
+                city?: string;
+                street?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["pickup_point_list"];
                 };
             };
             400: {
@@ -14878,6 +16328,35 @@ export interface operations {
             };
         };
     };
+    get_v1_rooms_id_deal: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["room_deal"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_rooms_id_messages: {
         parameters: {
             query?: {
@@ -15188,6 +16667,39 @@ export interface operations {
             };
         };
     };
+    post_v1_sandbox_shipments_id_scans: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["sandbox_carrier_play_request"];
+            };
+        };
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_search: {
         parameters: {
             query?: {
@@ -15260,6 +16772,103 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["search_suggestions"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_shipments_id: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-None-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["shipment_view"];
+                };
+            };
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_shipments_id_label: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_sold_prices: {
+        parameters: {
+            query?: {
+                category?: string;
+                currency?: string;
+                field?: string[];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["sold_prices_view"];
                 };
             };
             400: {
@@ -15636,6 +17245,35 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_users_id_bundle_discounts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["bundle_discount_tier_list"];
+                };
             };
             400: {
                 headers: {

@@ -1,12 +1,12 @@
 /** An administrator's editor for the legal pages. */
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import { Link, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf, keyed, type Problem } from '../api/client';
 import { queryClient } from '../api/queries';
 import type { LegalPage } from '../api/types';
 import { useTexts } from '../texts/language';
+import { useDraft } from '../ui/drafts';
 import { Checkbox } from '../ui/forms/checkbox';
 import { Field, Form } from '../ui/forms/form';
 import { legalPages, legalTextQuery } from '../ui/legal';
@@ -49,7 +49,7 @@ export default function StaffLegal() {
 function Editor({ page, saved }: { page: LegalPage['page']; saved?: LegalTexts }) {
   const t = useTexts().legal;
   const { languages } = useStorefront();
-  const [texts, setTexts] = useState(() => (saved ? textsByLanguage(saved) : {}));
+  const [texts, setTexts] = useDraft(`legal ${page}`, saved ? textsByLanguage(saved) : {});
   async function publish(values: Record<string, string>) {
     const text = legalTextsOf(languages.map(({ code }) => [code, texts[code] ?? '']));
     const body = { page, text, requires_consent: !!values.requires_consent };
@@ -58,7 +58,7 @@ function Editor({ page, saved }: { page: LegalPage['page']; saved?: LegalTexts }
     await queryClient.invalidateQueries({ queryKey: ['legal'] });
   }
   return (
-    <Form submit={t.publish} onSubmit={publish}>
+    <Form draft={`legal ${page}`} submit={t.publish} onSubmit={publish}>
       {languages.map(({ code, name }, index) => (
         <Field
           key={code}

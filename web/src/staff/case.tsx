@@ -26,7 +26,7 @@ export default function OwnCase() {
           <div className="case">
             <CaseFacts shown={shown} />
             {shown.appeal_until && Date.parse(shown.appeal_until) > serverNow() && (
-              <Form submit={t.sendAppeal} onSubmit={appeal}>
+              <Form draft={`appeal ${id}`} submit={t.sendAppeal} onSubmit={appeal}>
                 <Field
                   name="text"
                   label={t.appealText}

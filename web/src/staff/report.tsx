@@ -24,6 +24,7 @@ export default function Report() {
   return (
     <Page title={t.moderation.reportTitle} width="narrow">
       <Form
+        draft={`report ${target} ${item}`}
         submit={t.moderation.sendReport}
         onSubmit={send}
         actions={<Button onPress={leave}>{t.actions.cancel}</Button>}

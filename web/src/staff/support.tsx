@@ -1,16 +1,22 @@
-/** Contacts support about the page that one came from, and lists one's tickets. */
+/** Contacts support about the page that one came from, and lists one's tickets. A visitor learns the other ways. */
+import '../ui/account.css';
+
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf, keyed, lastRefusal } from '../api/client';
+import { useMe } from '../api/queries';
 import { useTexts } from '../texts/language';
 import { Field, Form } from '../ui/forms/form';
+import { legalQuery } from '../ui/legal';
 import { Page } from '../ui/page';
 import { Rows, usePages } from '../ui/rows';
 import { TicketSummary } from './support_ticket_parts';
 
 export default function Support() {
   const t = useTexts().support;
+  const me = useMe();
   const navigate = useNavigate();
   const page =
     useSearchParams()[0]
@@ -25,30 +31,55 @@ export default function Support() {
     );
     navigate(`/support/${id}`);
   }
+  return (
+    <Page title={t.contact} width="narrow">
+      <Form draft="support" needsAccount submit={t.send} onSubmit={send}>
+        <Field name="subject" label={t.subject} maxLength={120} isRequired />
+        <Field name="text" label={t.question} hint={t.attached({ page })} rows={5} maxLength={2000} isRequired />
+      </Form>
+      {me ? <Tickets /> : <LockedOut />}
+    </Page>
+  );
+}
+
+function Tickets() {
+  const t = useTexts().support;
   const tickets = usePages(
     ['tickets'],
     (cursor) => bodyOf(api.GET('/v1/support-tickets', { params: { query: { cursor } } })),
     { refetchInterval: 5000 },
   );
   return (
-    <Page title={t.contact} width="narrow">
-      <Form submit={t.send} onSubmit={send}>
-        <Field name="subject" label={t.subject} maxLength={120} isRequired />
-        <Field name="text" label={t.question} hint={t.attached({ page })} rows={5} maxLength={2000} isRequired />
-      </Form>
-      <section>
-        <h2>{t.yours}</h2>
-        <Rows query={tickets} none={t.none}>
-          {(ticket) => (
-            <li key={ticket.id}>
-              {' '}
-              <Link className="row" to={`/support/${ticket.id}`}>
-                <TicketSummary ticket={ticket} />
-              </Link>
-            </li>
-          )}
-        </Rows>
-      </section>
-    </Page>
+    <section>
+      <h2>{t.yours}</h2>
+      <Rows query={tickets} none={t.none}>
+        {(ticket) => (
+          <li key={ticket.id}>
+            {' '}
+            <Link className="row" to={`/support/${ticket.id}`}>
+              <TicketSummary ticket={ticket} />
+            </Link>
+          </li>
+        )}
+      </Rows>
+    </section>
+  );
+}
+
+function LockedOut() {
+  const t = useTexts();
+  const hasImprint = useQuery(legalQuery).data?.data.some(({ page }) => page === 'imprint');
+  return (
+    <section className="stacked">
+      <h2>{t.support.lockedOut}</h2>
+      <Link className="button secondary" to="/sign-in/reset">
+        {t.security.reset}
+      </Link>
+      {hasImprint && (
+        <p>
+          {t.support.byImprint} <Link to="/legal/imprint">{t.legal.pages.imprint}</Link>.
+        </p>
+      )}
+    </section>
   );
 }

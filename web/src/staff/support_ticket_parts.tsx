@@ -67,6 +67,7 @@ export function TicketThread({ ticket, isStaff }: { ticket: SupportTicket; isSta
       ))}
       {!(isStaff && isClosed) && (
         <Form
+          draft={`ticket ${ticket.id}`}
           submit={t.send}
           onSubmit={send}
           resets

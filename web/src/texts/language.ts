@@ -21,6 +21,7 @@ const listeners = new Set<() => void>();
 const fileNames = new Set(firstTextFiles);
 let own: OwnTexts = { language: 'en', texts: {} };
 let texts: Texts;
+let hasStarted = false;
 let lastChange: Promise<unknown> = Promise.resolve();
 
 /** Changes run one after the other, so that a slow one cannot undo a later one. */
@@ -53,6 +54,7 @@ async function fetchOwn(wishes: readonly string[]): Promise<OwnTexts> {
 
 /** Call it once, before the page is drawn. */
 export function loadTexts() {
+  hasStarted = true;
   const inline = document.getElementById('market-texts')?.textContent;
   if (inline) return change(() => JSON.parse(inline) as OwnTexts);
   // Vite's development server sends the page without the market's data.
@@ -68,10 +70,10 @@ export function chooseLanguage(code: string) {
 /** Follows a change of the storefront: the market's name, its languages and the owner's texts. */
 export const refreshTexts = () => change(() => fetchOwn([own.language]));
 
-/** The files stay loaded when the language changes. */
-export function addTextFiles(...names: TextFileName[]) {
+/** The files stay loaded when the language changes. Before `loadTexts`, they are left to that call. */
+export async function addTextFiles(...names: TextFileName[]) {
   for (const name of names) fileNames.add(name);
-  return change(() => own);
+  if (hasStarted) await change(() => own);
 }
 
 function listen(listener: () => void) {

@@ -2,15 +2,27 @@
 import { baseOf } from './locale';
 import type { MessageGroup, TextFile } from './tree';
 
-export type TextFileName = 'shop' | 'look' | 'tools' | 'owner' | 'catalog';
+/** `first` and `further` are the two parts of shop.json (compile_texts.ts). */
+export type TextFileName = 'first' | 'further' | 'look' | 'tools' | 'owner' | 'catalog';
 
 /** The files that every page needs. */
-export const firstTextFiles: TextFileName[] = ['shop', 'look'];
+export const firstTextFiles: TextFileName[] = ['first', 'look'];
 
-const compiledFiles = import.meta.glob<MessageGroup>('../../../config/texts/*/{shop,look,tools,owner,catalog}.json', {
+const compiledFiles = import.meta.glob<MessageGroup>('../../../config/texts/*/{look,tools,owner,catalog}.json', {
   query: '?compiled',
   import: 'default',
 });
+
+const partsOfShop = {
+  first: import.meta.glob<MessageGroup>('../../../config/texts/*/shop.json', {
+    query: '?compiled-first',
+    import: 'default',
+  }),
+  further: import.meta.glob<MessageGroup>('../../../config/texts/*/shop.json', {
+    query: '?compiled-further',
+    import: 'default',
+  }),
+};
 
 /** Picks a file from the result of `import.meta.glob`: in the language, else in its base language, else in English. */
 export function findFile<File>(files: Record<string, File>, name: string, language: string) {
@@ -20,6 +32,9 @@ export function findFile<File>(files: Record<string, File>, name: string, langua
 }
 
 export async function loadTextFile(name: TextFileName, language: string): Promise<TextFile> {
-  const { file, locale } = findFile(compiledFiles, name, language);
+  const { file, locale } =
+    name === 'first' || name === 'further'
+      ? findFile(partsOfShop[name], 'shop', language)
+      : findFile(compiledFiles, name, language);
   return { locale, messages: (await file?.()) ?? {} };
 }
