@@ -18,24 +18,6 @@ user_id id_for_signup(std::string_view idempotency_key, std::string_view email) 
   return {derive_slot(idempotency_key, email), derive_ulid("signup", idempotency_key, email)};
 }
 
-/// Parcels to other countries arrive without a postal code: these have none, or few people use it.
-constexpr std::string_view countries_with_postal_code =
-    "AD AR AT AU AX BE BG BR BY CA CH CN CY CZ DE DK EE ES FI FO FR GB GF GG GL GP GR HR HU ID IL "
-    "IM IN IS IT JE JP KR LI LT LU LV MC MD ME MK MQ MT MX MY NL NO NZ PH PL PR PT RE RO RS RU SE "
-    "SG SI SK SM TH TR TW UA US VA YT ZA";
-
-std::optional<problem> check_address(const address& checked, const std::string& pointer) {
-  const auto& country = checked.country.value;
-  if (!std::all_of(country.begin(), country.end(), [](char l) { return l >= 'A' && l <= 'Z'; }))
-    return invalid_field(pointer + "/country", code::validation_failed,
-                         "must be the two capital letters of a country, such as DE");
-  if (checked.postal_code.value.empty() &&
-      countries_with_postal_code.find(country) != std::string_view::npos)
-    return invalid_field(pointer + "/postal_code", code::validation_failed,
-                         "is needed in this country");
-  return std::nullopt;
-}
-
 namespace {
 
 constexpr auto table = make_state_machine<phase>({

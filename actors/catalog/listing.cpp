@@ -6,10 +6,13 @@
 #include "actors/catalog/listing_ads.hpp"
 #include "actors/catalog/listing_batch.hpp"
 #include "actors/catalog/listing_check.hpp"
+#include "actors/catalog/listing_delivery.hpp"
+#include "actors/catalog/listing_editions.hpp"
 #include "actors/catalog/listing_events.hpp"
 #include "actors/catalog/listing_import.hpp"
 #include "actors/catalog/listing_review.hpp"
 #include "actors/catalog/listing_watching.hpp"
+#include "actors/catalog/sold_prices.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
@@ -98,10 +101,6 @@ bool is_private(phase of) {
 
 // -- decide: commands of the seller ---------------------------------------------------------------
 
-shipping_options shipping_options_of(const details& of) {
-  return of.shipping_options.value_or(shipping_options{});
-}
-
 picture::id_list images_of(const details& of) { return of.images.value_or(picture::id_list{}); }
 
 void report_picture_uses(const state& s, const event& e, std::vector<effect>& effects) {
@@ -137,6 +136,7 @@ decision_result handle(const state& s, const edit& c, const context& ctx) {
   e.changes.apply_to(wanted);
   TRY(after, check_details(std::move(wanted), &s.details, ctx));
   e.changes.set(&details::fields, std::move(after.fields));
+  e.changes.set(&details::delivery, std::move(after.delivery));
   e.changes.remove_unchanged(s.details);
   if (!is_private(s.phase)) return review_edit(s, c, std::move(e));
   if (e.changes.is_empty()) return decision<event>{};
@@ -258,7 +258,8 @@ decision_result handle(const state& s, const hold& c, const context& ctx) {
   if (c.quantity < 1) return problem{code::out_of_range, "the quantity must be at least 1"};
   const auto& price = s.details.price.value;
   if (!is_offer && c.unit_price != price) return price_changed_problem(c.unit_price, price);
-  if (!is_offer && c.shipping_options != shipping_options_of(s.details))
+  if (!is_offer && (c.shipping_options != shipping_options_of(s.details) ||
+                    c.delivery != delivery_terms_of(s.details)))
     return problem{code::price_changed, "the shipping options have changed since they were shown"};
   // An earlier round may still have a reservation, made by a late retry. The new reservation
   // replaces it.
@@ -380,11 +381,13 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   if (made) keep_ad_consistent(s, ctx, *made);
   if (made && std::any_of(made->events.begin(), made->events.end(), ends_offers))
     for (const auto& offer : s.offers) made->effects.push_back(supersede_offer(offer.id));
+  if (made && !std::holds_alternative<erase_person>(c)) keep_sold_edition(s, ctx, *made);
   if (made)
     for (const auto& e : made->events) report_picture_uses(s, e, made->effects);
   // Hidden pictures prove that the cluster has format 6, even if this node has not learned it yet.
   if (made && (ctx.format >= 6 || !s.review.hidden_pictures.empty()))
     report_hidden_pictures(s, *made);
+  if (made) note_sale_price(s, c, ctx, *made);
   if (made) add_news(s, *made);
   // Show the new price and stock to everybody who is looking at the listing.
   if (made && is_seen_by_everybody(s) &&
@@ -483,7 +486,9 @@ result<reply_value> answer_query(const state& s, const read_quote&, const contex
                 .version = s.version,
                 .shipping_options = shipping_options_of(s.details),
                 .allows_offers = s.details.allow_offers.value_or(true) && !is_ad(s.details, ctx),
-                .category = s.details.category.value};
+                .category = s.details.category.value,
+                .delivery = delivery_terms_of(s.details),
+                .edition = quoted_edition(s)};
   return reply_value{q};
 }
 
@@ -511,7 +516,9 @@ RESALEHUB_ENTITY_KIND("listing", .transitions = all_transitions(),
                       .event_types = public_event_types(),
                       .personal_data = personal_data_use::exported_view, .retention = &retention,
                       .indexes = {{"search", row_slot::id_ends_key},
-                                  {"seller", row_slot::id_ends_key}},
+                                  {"seller", row_slot::id_ends_key},
+                                  {"sold", row_slot::id_ends_key},
+                                  {"editions", row_slot::id_in_index_name}},
                       .reads_settings = true)
 
 }  // namespace resalehub::listing

@@ -17,6 +17,7 @@
 #include "actors/accounts/person.hpp"
 #include "actors/accounts/user.hpp"
 #include "actors/catalog/classified.hpp"
+#include "actors/catalog/edition.hpp"
 #include "actors/catalog/listing_news.hpp"
 #include "actors/catalog/location.hpp"
 #include "actors/catalog/shipping.hpp"
@@ -37,8 +38,6 @@ inline constexpr std::int64_t quantity_max = 1'000'000'000;
 inline constexpr std::size_t offers_max = 100;
 inline constexpr std::size_t images_max = 12;
 
-BOOST_DEFINE_ENUM_CLASS(condition, new_, like_new, good, fair, poor)
-
 BOOST_DEFINE_ENUM_CLASS(language, en, de, fr, es)
 
 BOOST_DEFINE_ENUM_CLASS(phase, absent, draft, published, paused, sold_out, closed, removed,
@@ -57,9 +56,10 @@ struct details {
   std::optional<item_location> location = {};
   std::optional<std::vector<picture_id>> images = {};  ///< the first one is the cover
   std::optional<personal<market::field_values>> fields = {};
+  std::optional<delivery_terms> delivery = {};
 };
 RESALEHUB_DESCRIBE_GROUP(details, title, description, category, condition, price, shipping_options,
-                         allow_offers, language, location, images, fields)
+                         allow_offers, language, location, images, fields, delivery)
 
 /// Returns the free texts of a listing, to which the moderation rules apply.
 std::string moderated_text(const details& of);
@@ -112,6 +112,19 @@ struct review_state {
 RESALEHUB_DESCRIBE(review_state, standing, phase_if_approved, held_edit, edit_revision,
                    hidden_pictures)
 
+/// Events of sold_prices.hpp. The state keeps the latest of each.
+struct price_agreed {
+  offer_id offer;
+  money price;  ///< of one piece
+  static constexpr bool changes_index_rows = false;
+};
+struct sale_noted {
+  money price;  ///< of the last piece
+  instant at;
+};
+RESALEHUB_DESCRIBE(price_agreed, offer, price)
+RESALEHUB_DESCRIBE(sale_noted, price, at)
+
 struct state {
   listing_id id;
   user_id seller;
@@ -141,6 +154,11 @@ struct state {
   /// The version that clients see and name in If-Match. Reservations and purchases do not change
   /// it, so that they do not get in the way of a seller who edits the listing. Selling out does.
   std::uint64_t version_for_clients = 0;
+  kept_editions editions = {};
+  std::optional<price_agreed> agreed = {};
+  std::optional<sale_noted> last_sale = {};
+  static constexpr std::string_view packed_only_if_set[] = {"delivery", "editions", "agreed",
+                                                            "last_sale"};
 
   std::int64_t stock() const { return quantity - sold; }
   std::int64_t available() const { return quantity - sold - held; }
@@ -148,7 +166,7 @@ struct state {
 RESALEHUB_DESCRIBE(state, id, seller, creation_request, details, quantity, sold, held, holds, phase,
                    created_at, updated_at, published_at, version, version_for_clients, offers,
                    vacation_notice, is_paused_for_vacation, is_seller_restricted, watching,
-                   occasions, is_seller_away, review, ad)
+                   occasions, is_seller_away, review, ad, editions, agreed, last_sale)
 
 // -- commands of the seller: the reply is the view ------------------------------------------------
 
@@ -199,6 +217,7 @@ struct hold {
   std::int64_t quantity;
   money unit_price;
   resalehub::shipping_options shipping_options = {};
+  std::optional<delivery_terms> delivery = {};  ///< as in the `quote`, like `shipping_options`
 };
 /// Sent by a checkout to end its reservation of this round, if there is one. The reply is an
 /// `availability`.
@@ -232,7 +251,7 @@ RESALEHUB_DESCRIBE(create, body, seller)
 RESALEHUB_DESCRIBE(edit, body, screening)
 RESALEHUB_DESCRIBE(publish, screening, screened_text)
 RESALEHUB_DESCRIBE(adjust_stock, body)
-RESALEHUB_DESCRIBE(hold, round, buyer, quantity, unit_price, shipping_options)
+RESALEHUB_DESCRIBE(hold, round, buyer, quantity, unit_price, shipping_options, delivery)
 RESALEHUB_DESCRIBE(release, round)
 RESALEHUB_DESCRIBE(convert, round)
 RESALEHUB_DESCRIBE(restock, quantity)
@@ -336,7 +355,8 @@ using event =
                  stock_ran_out, restocked, sale_undone, stock_reserved, reservation_released,
                  reservation_converted, offer_added, vacation_noted, watching_noted, submitted,
                  approved, changes_requested, rejected, edit_held, held_edit_ended,
-                 hidden_pictures_set, ad_marked, ad_renewed, ad_expired, ad_ended>;
+                 hidden_pictures_set, ad_marked, ad_renewed, ad_expired, ad_ended, edition_kept,
+                 edition_pinned, price_agreed, sale_noted>;
 RESALEHUB_DESCRIBE(created, id, seller, creation_request, details, quantity, at)
 RESALEHUB_DESCRIBE(edited, changes, at)
 RESALEHUB_DESCRIBE(published, at)
@@ -443,9 +463,12 @@ struct quote {
   resalehub::shipping_options shipping_options = {};
   bool allows_offers = true;
   std::string category = {};
+  std::optional<delivery_terms> delivery = {};  ///< empty unless it has a size or countries
+  std::optional<std::uint32_t> edition = {};    ///< see edition.hpp; empty: 0
+  static constexpr std::string_view packed_only_if_set[] = {"delivery", "edition"};
 };
 RESALEHUB_DESCRIBE(quote, listing_id, seller_id, title, unit_price, available, sale_status, version,
-                   shipping_options, allows_offers, category)
+                   shipping_options, allows_offers, category, delivery, edition)
 
 struct availability {
   std::int64_t available;
@@ -475,15 +498,16 @@ struct filter_fields {
 };
 RESALEHUB_DESCRIBE(filter_fields, category, condition, price, status)
 
-RESALEHUB_PROTOCOL(listing_id, view,
-                   command_list<client_reply<view, create, edit, publish, pause, resume, close,
-                                             remove, adjust_stock, mark, renew>,
-                                internal_reply<availability, hold, release, convert, restock>,
-                                internal_reply<bool, import_line>,
-                                no_reply<add_offer, vacation::notice, set_watched,
-                                         moderation::verdict, expire, erase_person>>,
-                   query_list<client_reply<view, read>, client_reply<live_view, read_live_view>,
-                              internal_reply<quote, read_quote>,
-                              internal_reply<moderation::submission, moderation::read_reported>>)
+RESALEHUB_PROTOCOL(
+    listing_id, view,
+    command_list<client_reply<view, create, edit, publish, pause, resume, close, remove,
+                              adjust_stock, mark, renew>,
+                 internal_reply<availability, hold, release, convert, restock>,
+                 internal_reply<bool, import_line>,
+                 no_reply<add_offer, vacation::notice, set_watched, moderation::verdict, expire,
+                          erase_person>>,
+    query_list<client_reply<view, read>, client_reply<live_view, read_live_view>,
+               internal_reply<quote, read_quote>, internal_reply<edition_answer, read_edition>,
+               internal_reply<moderation::submission, moderation::read_reported>>)
 
 }  // namespace resalehub::listing

@@ -1,5 +1,7 @@
 #include "actors/catalog/listing_check.hpp"
 
+#include "actors/catalog/listing_delivery.hpp"
+#include "actors/market/delivery_table.hpp"
 #include "actors/market/field_check.hpp"
 
 namespace resalehub::listing {
@@ -28,23 +30,6 @@ std::optional<problem> check_images(const details& of) {
   return std::nullopt;
 }
 
-/// Express shipping needs standard shipping, so that any listings of a seller can be sent or picked
-/// up together.
-std::optional<problem> check_shipping_options(const details& of) {
-  const auto invalid = [](const char* why) {
-    return invalid_field("/shipping_options", code::validation_failed, why);
-  };
-  std::set<shipping_method> methods;
-  for (const auto& option : of.shipping_options.value_or(shipping_options{})) {
-    if (!methods.insert(option.method).second) return invalid("must have each method only once");
-    if (option.price.value.currency != of.price.value.currency)
-      return invalid("must have the currency of the price");
-  }
-  if (methods.contains(shipping_method::express) && !methods.contains(shipping_method::standard))
-    return invalid("must have standard shipping if they have express shipping");
-  return std::nullopt;
-}
-
 std::string_view country_of(const details& of) {
   if (!of.location || !of.location->country) return {};
   return of.location->country->value;
@@ -64,8 +49,7 @@ void check_currency_and_country(const details& wanted, const details* before,
         {"/price/currency", code::validation_failed, "must be a currency of this market"});
   const auto country = country_of(wanted);
   if (country.empty() || (before != nullptr && country_of(*before) == country)) return;
-  if (!std::ranges::all_of(country, [](char c) { return c >= 'A' && c <= 'Z'; }) ||
-      !settings.allows_country(country))
+  if (!market::is_country_code(country) || !settings.allows_country(country))
     errors.push_back({"/location/country", code::validation_failed,
                       "must be the code of a country of this market"});
 }
@@ -96,7 +80,7 @@ void check_category_and_fields(details& wanted, const details* before, const con
 
 result<details> check_details(details wanted, const details* before, const context& ctx) {
   TRY_VOID(check_images(wanted));
-  TRY_VOID(check_shipping_options(wanted));
+  TRY_VOID(check_delivery(wanted, before, ctx));
   if (before == nullptr || (values_of(before).empty() && country_of(*before).empty()))
     TRY_VOID(check_format(wanted, ctx.format));
   if (ctx.settings) {
@@ -124,6 +108,7 @@ std::optional<problem> check_for_older_nodes(const details& wanted,
   const auto& category = wanted.category.value;
   if (!category.empty() && settings.find_category(category) == nullptr)
     return refusal_for({unknown_category_error()});
+  if (delivery_terms_of(wanted)) return require_format(format, data_format);
   return check_format(wanted, format);
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/catalog/listing_watching.hpp"
 #include "actors/catalog/search.hpp"
+#include "actors/catalog/sold_prices.hpp"
 #include "actors/entity/row_key.hpp"
 #include "base/bug.hpp"
 #include "base/json.hpp"
@@ -17,7 +18,9 @@ bool ends_offers(const event& e) {
 bool is_internal(const event& e) {
   return std::holds_alternative<offer_added>(e) || std::holds_alternative<vacation_noted>(e) ||
          std::holds_alternative<watching_noted>(e) ||
-         std::holds_alternative<hidden_pictures_set>(e);
+         std::holds_alternative<hidden_pictures_set>(e) ||
+         std::holds_alternative<edition_kept>(e) || std::holds_alternative<edition_pinned>(e) ||
+         std::holds_alternative<price_agreed>(e) || std::holds_alternative<sale_noted>(e);
 }
 
 void add_sold_out_or_restocked_event(phase after, std::int64_t stock, std::vector<event>& events) {
@@ -108,13 +111,20 @@ void apply_event(state& s, const edit_held& e) {
 }
 void apply_event(state& s, const held_edit_ended&) { s.review.held_edit = {}; }
 void apply_event(state& s, const hidden_pictures_set& e) { s.review.hidden_pictures = e.pictures; }
+void apply_event(state& s, const edition_kept& e) { s.editions = e.count; }
+void apply_event(state& s, const edition_pinned&) { s.editions = pinned(s.editions); }
 void apply_event(state& s, const stock_adjusted& e) {
   s.quantity += e.delta;
   s.updated_at = e.at;
 }
 void apply_event(state& s, const sale_undone& e) { s.sold -= e.quantity; }
 void apply_event(state& s, const stock_ran_out&) { s.phase = phase::sold_out; }
-void apply_event(state& s, const restocked&) { s.phase = phase::published; }
+void apply_event(state& s, const restocked&) {
+  s.phase = phase::published;
+  s.last_sale.reset();
+}
+void apply_event(state& s, const price_agreed& e) { s.agreed = e; }
+void apply_event(state& s, const sale_noted& e) { s.last_sale = e; }
 void apply_event(state& s, const offer_added& e) {
   std::erase_if(s.offers, [&](const known_offer& one) { return one.id == e.replaced; });
   s.offers.push_back(e.offer);
@@ -196,6 +206,7 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
     rows.push_back({.index = std::string{search::documents_index},
                     .key = row_key::of_id(s.id),
                     .value = packed(search::make_document(s))});
+  add_sold_price_row(s, rows);
 }
 
 // -- public events --------------------------------------------------------------------------------

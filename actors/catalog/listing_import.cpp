@@ -10,6 +10,17 @@ edit_body changes_of_line(const state& s, const import_line& line) {
   auto changes = line.fields;
   if (changes.values.fields && s.details.fields)
     changes.values.fields->insert(s.details.fields->begin(), s.details.fields->end());
+  if (!changes.values.delivery) return changes;
+  auto& terms = *changes.values.delivery;
+  const auto old = s.details.delivery.value_or(delivery_terms{});
+  if (!terms.size) terms.size = old.size;
+  if (!terms.from) terms.from = old.from;
+  if (terms.countries.empty()) terms.countries = old.countries;
+  if (terms.size && !changes.values.shipping_options && s.details.shipping_options) {
+    auto others = *s.details.shipping_options;
+    std::erase_if(others, [](const auto& one) { return one.method == shipping_method::standard; });
+    changes.set(&details::shipping_options, std::move(others));
+  }
   return changes;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/market/presets.hpp"
 #include "base/text.hpp"
 
 namespace resalehub::market {
@@ -54,6 +55,10 @@ bool active_settings::has_checkout() const {
   return std::ranges::any_of(categories_, [](const auto& one) {
     return !one.second.is_retired && one.second.way_to_sell == way_to_sell::buy;
   });
+}
+
+const delivery_table& active_settings::delivery() const {
+  return document_.delivery ? *document_.delivery : presets().front().delivery;
 }
 
 bool active_settings::allows_country(std::string_view code) const {

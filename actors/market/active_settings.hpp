@@ -61,6 +61,9 @@ class active_settings {
   /// Returns true if a category that is not retired has the way `buy`.
   bool has_checkout() const;
 
+  /// Returns the owner's table, or else the built-in one.
+  const delivery_table& delivery() const;
+
   bool allows_country(std::string_view code) const;
   bool allows_currency(const currency& unit) const;
   /// Returns the currencies that both the document and the provider allow. Empty: all.

@@ -14,16 +14,19 @@ extern const std::string_view synonyms_json;
 
 struct category_file {
   std::vector<category> data;
+  std::optional<delivery_table> delivery;
 };
-RESALEHUB_DESCRIBE(category_file, data)
+RESALEHUB_DESCRIBE(category_file, data, delivery)
 
 const std::vector<preset>& presets() {
   static const auto all = [] {
     std::vector<preset> read;
     for (const auto& [id, json] : preset_files) {
-      auto categories = read_category_file(json);
-      check(categories.ok(), "the files in config/presets/ are valid");
-      read.push_back({.id = std::string{id}, .categories = *std::move(categories)});
+      auto file = from_json<category_file>(json);
+      check(file.ok(), "the files in config/presets/ are valid");
+      read.push_back({.id = std::string{id},
+                      .categories = std::move(file->data),
+                      .delivery = file->delivery.value_or(delivery_table{})});
     }
     return read;
   }();

@@ -1,6 +1,6 @@
 #pragma once
-/// A new market's defaults: the trees of categories and the synonyms in config/presets/, which are
-/// built in, and the default settings. Any thread.
+/// A new market's defaults: the trees of categories, the delivery tables and the synonyms in
+/// config/presets/, which are built in, and the default settings. Any thread.
 
 #include <map>
 #include <string>
@@ -15,14 +15,15 @@ namespace resalehub::market {
 struct preset {
   std::string id;
   std::vector<category> categories;
+  delivery_table delivery = {};
 };
-RESALEHUB_DESCRIBE(preset, id, categories)
+RESALEHUB_DESCRIBE(preset, id, categories, delivery)
 
 /// The first one is the default.
 const std::vector<preset>& presets();
 
-/// Reads a file such as those in config/presets/. The detail of an error is a sentence for the
-/// operator.
+/// Reads the categories of a file such as those in config/presets/. The detail of an error is a
+/// sentence for the operator.
 result<std::vector<category>> read_category_file(std::string_view json);
 
 using synonyms_by_language = std::map<std::string, std::vector<synonym_group>>;

@@ -24,6 +24,8 @@ inline constexpr std::size_t fields_max = 20;      ///< of one category, with th
 inline constexpr std::size_t field_ids_max = 200;  ///< different ids in the whole market
 inline constexpr std::size_t options_max = 500;    ///< of one field
 inline constexpr std::size_t fee_rules_max = 50;
+inline constexpr std::size_t parcel_sizes_max = 12;
+inline constexpr std::size_t delivery_zones_max = 20;
 inline constexpr std::size_t sections_max = 12;
 inline constexpr std::size_t section_items_max = 24;
 inline constexpr std::size_t pages_max = 20;
@@ -37,6 +39,8 @@ inline constexpr std::int64_t field_number_max = 1'000'000'000;
 using identifier = text<1, 64, text_form::printable_ascii>;
 /// The hash that `POST /v1/admin/market/pictures` has returned.
 using picture_hash = text<32, 32, text_form::printable_ascii>;
+/// Two capital letters of ISO 3166.
+using country_code = text<2, 2, text_form::printable_ascii>;
 /// A text by the code of its language. See `translate`.
 using translated_line = std::map<std::string, text<1, 200>>;
 using translated_paragraphs = std::map<std::string, text<1, 50'000, text_form::paragraph>>;
@@ -107,6 +111,49 @@ struct fee_rule {
 };
 RESALEHUB_DESCRIBE(fee_rule, payer, category, currency, percent_bp, fixed, floor, cap)
 
+// -- delivery -------------------------------------------------------------------------------------
+
+/// The weight and the measures are the most that a parcel of this size may have. None may be 0.
+struct parcel_size {
+  identifier id;
+  translated_line names;
+  translated_line examples = {};  ///< of what fits in
+  bounded_integer<0, 1'000'000> weight_g = 0;
+  bounded_integer<0, 1000> length_cm = 0;
+  bounded_integer<0, 1000> width_cm = 0;
+  bounded_integer<0, 1000> height_cm = 0;
+  std::vector<identifier> categories = {};  ///< it is proposed in these and their children
+  bool retired = false;                     ///< listings keep it, but no seller can choose it
+  static constexpr bool has_defaults = true;
+};
+RESALEHUB_DESCRIBE(parcel_size, id, names, examples, weight_g, length_cm, width_cm, height_cm,
+                   categories, retired)
+
+struct parcel_price {
+  identifier size;
+  resalehub::price price;
+};
+RESALEHUB_DESCRIBE(parcel_price, size, price)
+
+struct delivery_zone {
+  identifier id;
+  translated_line names;
+  bool domestic = false;                     ///< only for parcels that stay in their country
+  std::vector<country_code> countries = {};  ///< of the buyer. Empty: all
+  std::vector<parcel_price> prices = {};     ///< at most one for each size and currency
+  static constexpr bool has_defaults = true;
+};
+RESALEHUB_DESCRIBE(delivery_zone, id, names, domestic, countries, prices)
+
+/// The first zone that matches a parcel decides its price (docs/market/delivery.md).
+struct delivery_table {
+  std::vector<parcel_size> sizes = {};
+  std::vector<delivery_zone> zones = {};
+  std::vector<identifier> pickup_categories = {};  ///< in which pick-up is proposed, not a size
+  static constexpr bool has_defaults = true;
+};
+RESALEHUB_DESCRIBE(delivery_table, sizes, zones, pickup_categories)
+
 // -- look -----------------------------------------------------------------------------------------
 
 BOOST_DEFINE_ENUM_CLASS(section_kind, picture, categories, chosen_listings, newest_listings, text)
@@ -169,7 +216,7 @@ struct market_settings {
   /// For people whose account has none, such as `Europe/Paris`.
   text<1, 64, text_form::printable_ascii> time_zone = "UTC";
   /// ISO 3166 codes of the countries in which people list and buy. Empty: all.
-  std::vector<text<2, 2, text_form::printable_ascii>> countries = {};
+  std::vector<country_code> countries = {};
   resalehub::currency currency = {};  ///< the main one, for price filters and advertising
   /// The currencies of listings, with the main one. Empty: all.
   std::vector<resalehub::currency> currencies = {};
@@ -177,9 +224,11 @@ struct market_settings {
   std::vector<category> categories = {};
   bounded_integer<1, 365> classified_days = 60;  ///< until a classified ad expires
   std::vector<fee_rule> fees = {};
+  /// Null stands for the table of the default preset.
+  std::optional<delivery_table> delivery = {};
 };
 RESALEHUB_DESCRIBE(market_settings, name, slogan, colour, logo, icon, front_page, pages,
                    footer_links, languages, time_zone, countries, currency, currencies, categories,
-                   classified_days, fees)
+                   classified_days, fees, delivery)
 
 }  // namespace resalehub::market

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "actors/market/delivery_table.hpp"
 #include "actors/market/palette.hpp"
 #include "base/json.hpp"
 #include "base/text.hpp"
@@ -75,6 +76,7 @@ class settings_checker {
     limit(document.fees.size(), fee_rules_max, "/fees", "rules");
     for_each_at(document.fees, "/fees",
                 [&](const fee_rule& rule, const std::string& at) { check_fee(rule, at); });
+    if (document.delivery) check_delivery(*document.delivery);
     check_look(document);
     check_pages(document);
     limit(to_json(document).size(), document_bytes_max, "", "bytes as JSON");
@@ -211,6 +213,54 @@ class settings_checker {
     require(rule.currency || !(rule.fixed.value > 0 || rule.floor.value > 0 || rule.cap),
             at + "/currency", "is needed for a fixed part, a floor or a cap");
     require(!rule.cap || rule.floor <= *rule.cap, at + "/cap", "must not be less than the floor");
+  }
+
+  /// A proposal may name a category that does not exist, so that one table fits any tree.
+  void check_delivery(const delivery_table& table) {
+    limit(table.sizes.size(), parcel_sizes_max, "/delivery/sizes", "sizes");
+    std::set<std::string> sizes;
+    for_each_at(table.sizes, "/delivery/sizes",
+                [&](const parcel_size& size, const std::string& at) {
+                  check_id(size.id, at, sizes);
+                  check_translations(size.names, at + "/names", true);
+                  check_translations(size.examples, at + "/examples", false);
+                  require(size.weight_g.value > 0, at + "/weight_g", "must be more than 0");
+                  require(size.length_cm.value > 0, at + "/length_cm", "must be more than 0");
+                  require(size.width_cm.value > 0, at + "/width_cm", "must be more than 0");
+                  require(size.height_cm.value > 0, at + "/height_cm", "must be more than 0");
+                  limit(size.categories.size(), categories_max, at + "/categories", "categories");
+                });
+    limit(table.pickup_categories.size(), categories_max, "/delivery/pickup_categories",
+          "categories");
+    limit(table.zones.size(), delivery_zones_max, "/delivery/zones", "zones");
+    std::set<std::string> zones;
+    bool is_world_covered = false;
+    for_each_at(
+        table.zones, "/delivery/zones", [&](const delivery_zone& zone, const std::string& at) {
+          check_id(zone.id, at, zones);
+          require(!is_world_covered, at, "never applies: a zone above it has all countries");
+          is_world_covered = is_world_covered || (!zone.domestic && zone.countries.empty());
+          check_zone(zone, at, sizes);
+        });
+  }
+
+  void check_zone(const delivery_zone& zone, const std::string& pointer,
+                  const std::set<std::string>& sizes) {
+    check_translations(zone.names, pointer + "/names", true);
+    std::set<std::string> seen;
+    for_each_at(zone.countries, pointer + "/countries",
+                [&](const country_code& country, const std::string& at) {
+                  require(is_country_code(country.value), at,
+                          "must be two capital letters, such as DE");
+                  require(seen.insert(country.value).second, at, "appears twice");
+                });
+    for_each_at(
+        zone.prices, pointer + "/prices", [&](const parcel_price& one, const std::string& at) {
+          require(sizes.contains(one.size.value), at + "/size",
+                  '"' + one.size.value + "\" is not the id of a size");
+          require(seen.insert(one.size.value + ' ' + one.price.value.currency.text()).second, at,
+                  "is a second price for this size and currency");
+        });
   }
 
   void check_look(const market_settings& document) {

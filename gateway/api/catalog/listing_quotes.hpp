@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "actors/catalog/listing.hpp"
-#include "actors/trade/coupon.hpp"
+#include "actors/trade/coupons/coupon.hpp"
 #include "actors/trade/sale_line.hpp"
 #include "gateway/routing/request_context.hpp"
 

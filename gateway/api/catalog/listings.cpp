@@ -1,7 +1,10 @@
 #include "actors/catalog/listing.hpp"
 #include "actors/catalog/listing_check.hpp"
+#include "actors/catalog/listing_delivery.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/market/active_settings.hpp"
+#include "actors/market/delivery_table.hpp"
+#include "actors/trade/sale_line.hpp"
 #include "gateway/api/catalog/listing_search.hpp"
 #include "gateway/api/search_aids/place_lookup.hpp"
 #include "gateway/api/shared/picture_files.hpp"
@@ -79,6 +82,19 @@ handler_result mark_ad(request_context& context, const listing::mark_body& body)
 }
 handler_result renew_ad(request_context& context) {
   return relay_ad_command(context, listing::renew{});
+}
+
+handler_result read_delivery_ways(request_context& context) {
+  CO_TRY(id, context.path_id<listing_id>());
+  const std::string country{context.query_parameters.text_value("country").value_or("")};
+  if (!country.empty() && !market::is_country_code(country))
+    co_return parameter_problem("country", "must be two capital letters, such as DE");
+  CO_TRY(shown, co_await context.call(id, listing::read{}));
+  const auto quantity = context.query_parameters.integer_value("quantity").value_or(1);
+  const auto item = listing::delivery_item_of(shown.details, quantity);
+  const auto settings = context.services().settings();
+  co_return json_response(200, find_delivery_ways(settings.get(), {&item, 1},
+                                                  shown.details.price.value.currency, country));
 }
 
 /// Clients rely on an English name, which the owner need not write.
@@ -209,6 +225,7 @@ api_resource listing_routes() {
         "category": "bikes.city",
         "condition": "good",
         "fields": {"frame-height": 54.5, "brand": "trek"},
+        "delivery": null,
         "way_to_sell": "buy",
         "classified": null,
         "country": "DE",
@@ -271,9 +288,34 @@ api_resource listing_routes() {
                    "Everybody can see a listing that was published once. A draft or a removed "
                    "listing is 404 for everybody but its seller.",
                .caller = access::optional_sign_in}),
+          {.at = {get, "/v1/listings/{id}/delivery"},
+           .summary = "Returns the ways in which a listing reaches a country, with their prices.",
+           .description =
+               "Without `options`, it cannot be bought from there, unless `is_arranged`: then the "
+               "listing has no way of delivery, and buyer and seller arrange it.",
+           .caller = access::optional_sign_in,
+           .parameters = {{.name = "country",
+                           .description =
+                               "The buyer's country, such as `DE`. Without it, the sender's."},
+                          {.name = "quantity",
+                           .kind = parameter_kind::integer,
+                           .description = "More pieces may need a larger parcel.",
+                           .low = 1,
+                           .high = line_quantity_max,
+                           .default_value = "1"}},
+           .handler = read_delivery_ways,
+           .responses = {json_response_spec<delivery_ways>()},
+           .problems = {code::not_found},
+           .example_values = R"({
+             "options": [{"method": "standard", "price": {"amount": 690, "currency": "EUR"}}],
+             "parcel": {"size": "medium", "from": "DE", "weight_g": 5000, "length_cm": 60,
+                        "width_cm": 35, "height_cm": 20},
+             "is_arranged": false
+           })"},
           {.at = {patch, "/v1/listings/{id}"},
            .summary = "Changes a listing.",
-           .description = "Members that you leave out stay as they are. `fields` is replaced as a "
+           .description = "Members that you leave out stay as they are. `fields` and `delivery` "
+                          "are replaced as a "
                           "whole. Use stock adjustments to change the quantity.",
            .handler = with_body<edit_listing>,
            .responses = {json_response_spec<listing::view>()},

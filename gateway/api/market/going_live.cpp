@@ -5,6 +5,7 @@
 #include "actors/market/legal_pages.hpp"
 #include "actors/market/market.hpp"
 #include "cluster/node/node_settings.hpp"
+#include "config/carrier_choice.hpp"
 #include "config/payment_keys.hpp"
 #include "gateway/api/market/market_examples.hpp"
 #include "gateway/api/market/setup_link.hpp"
@@ -54,7 +55,7 @@ handler_result become_first_owner(request_context& context, const first_owner_bo
 
 // -- the checklist --------------------------------------------------------------------------------
 
-BOOST_DEFINE_ENUM_CLASS(checklist_subject, settings, legal_pages, mail, payments, backups)
+BOOST_DEFINE_ENUM_CLASS(checklist_subject, settings, legal_pages, mail, payments, backups, labels)
 BOOST_DEFINE_ENUM_CLASS(checklist_status, done, open, not_needed)
 
 struct checklist_item {
@@ -105,6 +106,14 @@ checklist_item payments_item(const options& set, const market::active_settings& 
   return out;
 }
 
+checklist_item labels_item(const options& set, const market::active_settings& settings) {
+  checklist_item out{checklist_subject::labels};
+  if (carrier_of(set) == "none" || !settings.has_checkout())
+    out.status = checklist_status::not_needed;
+  else out.lacks_if(carrier_of(set) == "sandbox", "sandbox_labels");
+  return out;
+}
+
 task<checklist_item> backups_item(const gateway_services& shared) {
   checklist_item out{checklist_subject::backups};
   out.lacks_if(shared.options.set->backup_location->empty(), "no_backup_location");
@@ -123,7 +132,8 @@ handler_result read_checklist(request_context& context) {
   saved.lacks_if(settings->revision() == 0, "not_saved");
   co_return json_response(200,
                           checklist{{saved, legal_pages_item(pages), mail_item(*shared.options.set),
-                                     payments_item(*shared.options.set, *settings), backups}});
+                                     payments_item(*shared.options.set, *settings), backups,
+                                     labels_item(*shared.options.set, *settings)}});
 }
 
 }  // namespace

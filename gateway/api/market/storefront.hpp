@@ -38,10 +38,12 @@ struct storefront {
   std::int64_t classified_days;
   std::vector<fee_rule> fees;
   bool has_checkout;
+  /// The route sends null while the data format has no sizes and countries for listings.
+  std::optional<delivery_table> delivery;
 };
 RESALEHUB_DESCRIBE(storefront, revision, name, slogan, colour, palette, logo, icon, front_page,
                    pages, footer_links, languages, time_zone, countries, currency, currencies,
-                   categories, classified_days, fees, has_checkout)
+                   categories, classified_days, fees, has_checkout, delivery)
 
 struct own_texts {
   std::string language;

@@ -271,6 +271,46 @@ TEST_CASE("an address needs a postal code only in a country that uses them") {
   }
 }
 
+TEST_CASE("a postal code must have the form of its country, however it is typed") {
+  using rows = std::vector<std::pair<const char*, const char*>>;
+  const auto is_accepted = [](const char* country, const char* code) {
+    return !check_address(
+        {.name = "A", .line1 = "B", .postal_code = code, .city = "C", .country = country}, "");
+  };
+  for (const auto& [country, code] : rows{{"DE", "04229"},
+                                          {"DE", "D-04229"},
+                                          {"FI", "FIN-00550"},
+                                          {"LV", "LV-1073"},
+                                          {"LV", "1073"},
+                                          {"AD", "AD100"},
+                                          {"NL", "1234ab"},
+                                          {"GB", "ec1y 8sy"},
+                                          {"GB", "M2 5BQ"},
+                                          {"GB", "W1A 1AA"},
+                                          {"CA", "H3Z 2Y7"},
+                                          {"US", "22162-1010"},
+                                          {"PL", "00-950"},
+                                          {"SE", "114 55"},
+                                          {"JP", "〒１５４－００２３"},
+                                          {"IE", "Dublin 2"},
+                                          {"HK", "-"}}) {
+    INFO(country << ' ' << code);
+    CHECK(is_accepted(country, code));
+  }
+  for (const auto& [country, code] : rows{{"IS", "x"},
+                                          {"DE", "4229"},
+                                          {"DE", "Leipzig"},
+                                          {"AT", "04229"},
+                                          {"NL", "1234"},
+                                          {"GB", "12345"},
+                                          {"US", "9501"},
+                                          {"FR", "1 75001"},
+                                          {"DE", "-"}}) {
+    INFO(country << ' ' << code);
+    CHECK_FALSE(is_accepted(country, code));
+  }
+}
+
 TEST_CASE("everybody may know a person's name and whether they sell") {
   CHECK(json_of_any_format<public_profile>(selling().ask(bob, read_public_profile{})->bytes).text ==
         R"({"id":")" + to_text(ann) +

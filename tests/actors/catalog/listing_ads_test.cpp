@@ -92,11 +92,11 @@ TEST_CASE("a sold ad is off sale until its seller says otherwise") {
 TEST_CASE("a running checkout finishes when its listing becomes an ad") {
   auto bike = published_with(details_in("bikes")).after(a_checkout, reservation);
   bike.in_market(with_swapped_ways());
-  bike.when(a_checkout, convert{1}).then_a<reservation_converted, stock_ran_out>();
+  bike.when(a_checkout, convert{1}).then_a<reservation_converted, stock_ran_out, sale_noted>();
   bike.when(a_checkout, release{1}).then_a<reservation_released>();
   bike.when(nth<checkout_id>(2), reservation).refused(code::invalid_transition);
   CHECK((shown_to({}, bike).classified == classified_ad{}));
-  bike.when(seller, edit_of(R"({"title":"New"})")).then_a<edited, ad_renewed>();
+  bike.when(seller, edit_of(R"({"title":"New"})")).then_a<edited, ad_renewed, edition_kept>();
 }
 
 TEST_CASE("an ad whose category gets a checkout can be bought and does not expire") {

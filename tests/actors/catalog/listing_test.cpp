@@ -202,7 +202,7 @@ TEST_CASE("a new hold replaces the stock held in an earlier round") {
 TEST_CASE("converting the last item sells a listing out; restocking reopens it") {
   with({made(1), published{noon}, reserved(1, 1)})
       .when(purchase, convert{1})
-      .then(reservation_converted{purchase}, stock_ran_out{});
+      .then(reservation_converted{purchase}, stock_ran_out{}, sale_noted{ten, noon});
   sold_out().when(ann, adjust_by(2)).then(adjusted(2), restocked{});
 }
 
@@ -232,7 +232,7 @@ TEST_CASE("the view of a listing contains the actions allowed to its viewer") {
           R"(","display_name":"","rating":null},"title":"A bicycle","description":"Red","category":"bikes","condition":"good",)"
           R"("price":{"amount":1000,"currency":"EUR"},"shipping_options":null,)"
           R"("allow_offers":null,"language":null,"location":null,"images":null,"fields":null,)"
-          R"("quantity":2,"available":2,)"
+          R"("delivery":null,"quantity":2,"available":2,)"
           R"("status":"draft","version":1,"created_at":"2026-01-01T12:00:00.000Z",)"
           R"("updated_at":"2026-01-01T12:00:00.000Z","published_at":null,)"
           R"("allowed_actions":["edit","publish","adjust_stock","remove"],"case_id":null,)"
@@ -482,6 +482,8 @@ TEST_CASE("golden bytes of listing events decode") {
   e.changes.set(&details::price, nine);
   auto with_fields = made(2);
   with_fields.details.fields = sample_market::values(R"({"brand":"trek","height":54.5})");
+  auto with_size = made(2);
+  with_size.details.delivery = {.size = "small", .from = "DE", .countries = {"AT"}};
   check_golden<event>("listing", {made(2),
                                   with_fields,
                                   ad_marked{ad_mark::reserved, noon},
@@ -510,7 +512,12 @@ TEST_CASE("golden bytes of listing events decode") {
                                   changes_requested{noon},
                                   rejected{noon},
                                   edit_held{e.changes, 1},
-                                  held_edit_ended{}});
+                                  held_edit_ended{},
+                                  with_size,
+                                  edition_kept{{1, noon, 2, true}},
+                                  edition_pinned{},
+                                  price_agreed{nth<offer_id>(1), nine},
+                                  sale_noted{ten, noon}});
 }
 
 }  // namespace resalehub::listing

@@ -3,6 +3,7 @@
 #include <catch2/catch.hpp>
 
 #include "actors/market/active_settings.hpp"
+#include "actors/market/delivery_table.hpp"
 #include "actors/market/settings_check.hpp"
 
 namespace resalehub::market {
@@ -11,11 +12,14 @@ TEST_CASE("every preset is valid, and named in all built-in languages") {
   auto document = default_settings();
   for (const auto& one : presets()) {
     document.categories = one.categories;
+    document.delivery = one.delivery;
     INFO(one.id);
     CHECK(check_settings(document).empty());
     const active_settings settings{document, 0};
     for (const auto& [id, resolved] : settings.categories()) {
       INFO(id);
+      const auto proposed = propose_delivery(one.delivery, id);
+      CHECK((proposed.is_pickup || proposed.size != nullptr || !resolved.own->children.empty()));
       for (const auto& language : document.languages) {
         CHECK(resolved.own->names.contains(language.code.value));
         for (const auto* field : resolved.fields) CHECK(field->names.contains(language.code.value));

@@ -59,6 +59,23 @@ TEST_CASE("each wrong field of the settings is named") {
         "/fees/0/category /fees/0/currency /fees/0/cap /colour /pages/0/id /pages/0/text");
 }
 
+TEST_CASE("each wrong part of the delivery table is named") {
+  auto document = small_market();
+  auto& [sizes, zones, pickup_categories] = document.delivery.emplace(presets().front().delivery);
+  CHECK(wrong_fields_of(document).empty());
+  sizes[0].weight_g = 0;
+  sizes.push_back(sizes[1]);
+  zones[1].countries = {"de", "FR", "FR"};
+  zones[1].prices[0].size = "huge";
+  zones[1].prices[2].size = "medium";
+  zones.push_back({.id = "world", .names = any_name});
+  zones.push_back({.id = "moon"});
+  CHECK(wrong_fields_of(document) ==
+        "/delivery/sizes/0/weight_g /delivery/sizes/3/id /delivery/zones/1/countries/0 "
+        "/delivery/zones/1/countries/2 /delivery/zones/1/prices/0/size /delivery/zones/1/prices/2 "
+        "/delivery/zones/3 /delivery/zones/3/names");
+}
+
 TEST_CASE("each wrong group of synonyms is named") {
   auto document = small_market();
   auto& groups = document.languages[1].synonyms.emplace();

@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 from shop.test_shop import button, field, fill, heading, link, wait_until_listed
 
 PATHS = ["", "/look", "/front-page", "/pages", "/categories", "/fees", "/languages", "/regions",
-         "/search", "/places", "/history"]
+         "/delivery", "/search", "/places", "/history"]
 HOSTILE = "</script><img src=x onerror=hit()>'{a}\"&amp;$&"
 
 
@@ -58,7 +58,7 @@ def test_only_administrators_find_the_pages(browse, market, page):
 
 def test_the_checklist_says_what_to_do_and_follows_it(page):
     page.goto("/owner")
-    expect(page.get_by_text("1 of 5 done")).to_be_visible()
+    expect(page.get_by_text("1 of 6 done")).to_be_visible()
     page.get_by_text("Backups", exact=True).click()
     expect(page.get_by_text("backup.location =")).to_be_visible()
     link(page, "Write the imprint").click()

@@ -170,7 +170,8 @@ def test_the_checklist_follows_the_real_state(start_node, tmp_path):
     assert checklist_of(admin) == {
         "settings": ["not_saved"], "legal_pages": ["terms", "privacy", "imprint"],
         "mail": ["no_mail_server", "example_sender", "no_site_url"],
-        "payments": ["sandbox_payments"], "backups": ["no_backup_yet"]}
+        "payments": ["sandbox_payments"], "backups": ["no_backup_yet"],
+        "labels": ["sandbox_labels"]}
 
     change_market(node, categories=[
         {"id": "ads", "names": {"en": "Ads"}, "way_to_sell": "contact"}])
@@ -181,7 +182,7 @@ def test_the_checklist_follows_the_real_state(start_node, tmp_path):
     assert checklist_of(admin) == {
         "settings": "done", "legal_pages": ["privacy", "imprint"],
         "mail": ["no_mail_server", "example_sender", "no_site_url"],
-        "payments": "not_needed", "backups": "done"}
+        "payments": "not_needed", "backups": "done", "labels": "not_needed"}
 
 
 def test_a_market_goes_live_without_a_payment_provider_and_then_has_only_ads(node):

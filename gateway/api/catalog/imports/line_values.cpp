@@ -1,5 +1,9 @@
 #include "gateway/api/catalog/imports/line_values.hpp"
 
+#include <sstream>
+
+#include "actors/catalog/delivery_ways.hpp"
+#include "actors/market/delivery_table.hpp"
 #include "base/json.hpp"
 #include "base/text.hpp"
 #include "base/utf8.hpp"
@@ -72,6 +76,7 @@ class cell_converter {
     convert_condition();
     if (const auto quantity = number("quantity", 0)) put("quantity", *quantity);
     convert_prices();
+    convert_delivery();
     convert_location();
     convert_category_fields();
     if (cells_.contains("allow_offers")) put("allow_offers", is_yes("allow_offers"));
@@ -145,6 +150,46 @@ class cell_converter {
       if (const auto amount = number(shipping_column(method), unit_.decimal_places()))
         options.push_back({.method = method, .price = money{*amount, unit_}});
     if (!options.empty()) put("shipping_options", options);
+  }
+
+  /// Reads the id of a size, or its name in any language.
+  std::string parcel_size_id() const {
+    const auto& cell = cells_.at("parcel_size");
+    for (const auto& size : words_.settings().delivery().sizes)
+      for (const auto& [language, name] : size.names)
+        if (size.id.value == cell || fold_name(name.value) == fold_name(cell)) return size.id.value;
+    return to_identifier(cell);
+  }
+
+  /// A new listing without any way of delivery gets the one that the table proposes for its
+  /// category, if the sender's country is known.
+  void convert_delivery() {
+    const auto& settings = words_.settings();
+    const auto& offered = settings.document().countries;
+    const bool is_new = !cells_.contains("id");
+    delivery_terms terms;
+    if (cells_.contains("ships_from")) terms.from = upper_case("ships_from");
+    else if (is_new && cells_.contains("country")) terms.from = upper_case("country");
+    else if (offered.size() == 1) terms.from = offered.front();
+    if (cells_.contains("ships_to")) {
+      auto codes = upper_case("ships_to");
+      for (const auto* separator : {",", ";"}) codes = csv::replace_all(codes, separator, " ");
+      std::istringstream list{codes};
+      for (std::string one; list >> one;) terms.countries.emplace_back(one);
+    }
+    if (cells_.contains("parcel_size")) {
+      terms.size = parcel_size_id();
+      if (is_new && !terms.from) refuse("ships_from", "is needed with a parcel size");
+    } else if (is_new && terms.from && !fields_.contains("shipping_options") &&
+               settings.way_to_sell_in(category_) == market::way_to_sell::buy) {
+      const auto proposed = market::propose_delivery(settings.delivery(), category_);
+      if (proposed.is_pickup)
+        put("shipping_options", shipping_options{{shipping_method::pickup, money{0, unit_}}});
+      if (proposed.size != nullptr) terms.size = proposed.size->id;
+      if (terms.size && !can_be_shipped(settings, {.terms = terms}, unit_)) terms.size.reset();
+    }
+    if (terms.size || !terms.countries.empty() || cells_.contains("ships_from"))
+      put("delivery", terms);
   }
 
   void convert_location() {

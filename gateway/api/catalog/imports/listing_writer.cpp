@@ -23,7 +23,8 @@ std::string json_line_of(const listing::view& one) {
     if (member.name == "location" && location && !location->country)
       write_json_member(line, member.name,
                         location_without_country{location->place.value, location->coordinates});
-    else if (member.name != "fields" || one.details.fields)
+    else if ((member.name != "fields" || one.details.fields) &&
+             (member.name != "delivery" || one.details.delivery))
       write_json_member(line, member.name, member.of(&one.details));
   });
   write_json_member(line, "quantity", one.quantity);
@@ -105,6 +106,12 @@ cells writer::cells_of(const listing::view& one) const {
             {"status", std::string{name_of(one.status)}}};
   for (const auto& option : details.shipping_options.value_or(shipping_options{}))
     out[shipping_column(option.method)] = amount(option.price);
+  if (const auto& terms = details.delivery) {
+    if (terms->size) out["parcel_size"] = terms->size->value;
+    if (terms->from) out["ships_from"] = terms->from->value;
+    for (auto& list = out["ships_to"]; const auto& country : terms->countries)
+      list += (list.empty() ? "" : " ") + country.value;
+  }
   if (details.allow_offers) out["allow_offers"] = *details.allow_offers ? "yes" : "no";
   if (details.language) out["language"] = name_of(*details.language);
   if (details.location) out["place"] = details.location->place.value;

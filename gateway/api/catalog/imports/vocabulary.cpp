@@ -30,6 +30,9 @@ constexpr other_words column_words[] = {
      "Versandkosten|frais de port|gastos de envío"},
     {"shipping_express", "express shipping|Expressversand|livraison express|envío exprés"},
     {"shipping_pickup", "pick-up|Abholung|retrait|recogida"},
+    {"parcel_size", "parcel size|Paketgröße|taille du colis|tamaño del paquete"},
+    {"ships_from", "ships from|Versand aus|expédié depuis|envío desde"},
+    {"ships_to", "ships to|Versand nach|expédié vers|envío a"},
     {"allow_offers", "allow offers|Angebote erlauben|accepter les offres|aceptar ofertas"},
     {"language", "language|Sprache|langue|idioma"},
     {"place", "place|Ort|lieu|lugar|Standort|town|ville|ciudad"},
@@ -154,7 +157,8 @@ void vocabulary::add_owners_words(const market::market_language& language) {
 
 bool vocabulary::is_column(std::string_view name) const {
   return std::ranges::count(exported_columns, name) > 0 || name == "country" || name == "sku" ||
-         name == "pictures" || fields_.has_column(name);
+         name == "pictures" || name == "parcel_size" || name == "ships_from" ||
+         name == "ships_to" || fields_.has_column(name);
 }
 
 std::optional<std::string> vocabulary::find_condition(std::string_view cell) const {

@@ -38,6 +38,9 @@ const remedies: Record<string, { path?: string; options?: string[] }> = {
   test_keys: { options: stripeOptions.slice(1) },
   no_card_form: { options: stripeOptions.slice(2, 3) },
   no_provider: { options: stripeOptions },
+  sandbox_labels: {
+    options: ['shipping.carrier = "sendcloud"', 'sendcloud.public_key = "…"', 'sendcloud.secret = "…"'],
+  },
   no_backup_location: { options: ['backup.location = "/mnt/backups"', 'backup.secret = "…"'] },
 };
 

@@ -14,6 +14,8 @@ export const limits = {
   unitLength: 16,
   classifiedDays: 365,
   feeRules: 50,
+  parcelSizes: 12,
+  deliveryZones: 20,
   languageNameLength: 40,
   messageLength: 2000,
   synonymGroups: 1000,

@@ -8,6 +8,8 @@ import { isTypable, readTyped, writeTyped } from './typed_number';
 interface NumberProps extends SettingProps<number | null> {
   /** The decimal places. The value counts units of the last one. */
   places?: number;
+  /** Shows 4.90 instead of 4.9. */
+  keepsZeros?: boolean;
   isSigned?: boolean;
   /** The value that an empty field stands for. */
   empty?: number | null;
@@ -16,7 +18,16 @@ interface NumberProps extends SettingProps<number | null> {
 }
 
 /** A text that is no number stays in the field as a mistake, and the draft gets back the value that it had at first. */
-export function NumberSetting({ value, onChange, places = 0, isSigned, empty = null, problem, ...field }: NumberProps) {
+export function NumberSetting({
+  value,
+  onChange,
+  places = 0,
+  keepsZeros,
+  isSigned,
+  empty = null,
+  problem,
+  ...field
+}: NumberProps) {
   const t = useTexts();
   const [typed, setTyped] = useState('');
   const [firstValue] = useState(value);
@@ -29,7 +40,7 @@ export function NumberSetting({ value, onChange, places = 0, isSigned, empty = n
   }
   const showsTyped = valueOf(typed) === value;
   const mistake = places > 0 ? t.fields.notANumber : t.fields.notAWholeNumber;
-  const written = value === null || value === empty ? '' : writeTyped(value, places, currentLanguage());
+  const written = value === null || value === empty ? '' : writeTyped(value, places, currentLanguage(), keepsZeros);
   return (
     <LocalProblem pointer={field.pointer} text={showsTyped && !isNumber(typed) ? mistake : problem}>
       <TextSetting

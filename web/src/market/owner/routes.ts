@@ -19,6 +19,7 @@ export const ownerRoute: RouteObject = {
     { path: 'pages', ...page(() => import('./pages/page')) },
     { path: 'categories', ...page(() => import('./categories/page')) },
     { path: 'fees', ...page(() => import('./fees/page')) },
+    { path: 'delivery', ...page(() => import('./delivery/page')) },
     { path: 'languages', ...page(() => import('./languages/page')) },
     { path: 'regions', ...page(() => import('./regions')) },
     { path: 'search', ...page(() => import('./search/page')) },

@@ -12,9 +12,10 @@ export function isTypable(text: string, places: number, isSigned = false): boole
 export const readTyped = (text: string, places: number) =>
   /\d/.test(text) ? Math.round(Number(text.replace(',', '.')) * 10 ** places) : null;
 
-export const writeTyped = (value: number, places: number, language: string) =>
+export const writeTyped = (value: number, places: number, language: string, keepsZeros = false) =>
   (value / 10 ** places).toLocaleString(language, {
     useGrouping: false,
+    minimumFractionDigits: keepsZeros ? places : 0,
     maximumFractionDigits: places,
     numberingSystem: 'latn',
   });

@@ -2,24 +2,23 @@
 import { useState } from 'react';
 
 import { api, bodyOf } from '../../api/client';
+import { queryClient, useMe } from '../../api/queries';
 import type { Address } from '../../api/types';
 import { addressFormOf, type AddressPart, type PostalAddress } from '../../market/address_format';
 import { countryChoices, offeredCountries } from '../../market/countries';
+import { addressesQuery } from '../../market/home_country';
 import { storefront } from '../../market/storefront';
 import { textOf, type Texts, useTexts } from '../../texts/language';
 import { Button } from '../button';
 import { Field, Form } from './form';
 import { Select } from './select';
 
-export const addressesQuery = {
-  queryKey: ['addresses'],
-  queryFn: async () => (await bodyOf(api.GET('/v1/me/addresses'))).data,
-};
+export { addressesQuery };
 
 /** An address in a country that the market has dropped needs a new country. */
-function firstCountryOf(address?: Address): string | undefined {
+function firstCountryOf(address?: Address, proposed?: string): string | undefined {
   if (address) return offeredCountries().includes(address.country) ? address.country : undefined;
-  return storefront().countries[0];
+  return proposed ?? storefront().countries[0];
 }
 
 function fieldsOf({ account: t }: Texts, form: ReturnType<typeof addressFormOf>) {
@@ -39,12 +38,25 @@ function fieldsOf({ account: t }: Texts, form: ReturnType<typeof addressFormOf>)
   } satisfies Record<AddressPart, object>;
 }
 
-export function AddressForm({ address, onDone }: { address?: Address; onDone: (saved?: Address) => Promise<void> }) {
+interface AddressFormProps {
+  address?: Address;
+  /** The country with which a new address begins. */
+  country?: string;
+  onDone: (saved?: Address) => Promise<void>;
+}
+
+export function AddressForm({ address, country: proposed, onDone }: AddressFormProps) {
   const t = useTexts();
+  const me = useMe();
+  const name = queryClient.getQueryData<Address[]>(addressesQuery.queryKey)?.[0]?.name ?? me?.display_name;
   const [id] = useState(() => address?.id ?? Date.now().toString(36));
   const [countries] = useState(() => countryChoices(offeredCountries()));
   // Another country moves fields to other rows, where they would lose what is typed.
-  const [typed, setTyped] = useState<PostalAddress>({ ...address, country: firstCountryOf(address) ?? '' });
+  const [typed, setTyped] = useState<PostalAddress>({
+    name,
+    ...address,
+    country: firstCountryOf(address, proposed) ?? '',
+  });
   const form = addressFormOf(typed.country);
   const fields = fieldsOf(t, form);
 
@@ -65,7 +77,7 @@ export function AddressForm({ address, onDone }: { address?: Address; onDone: (s
         label={t.account.country}
         placeholder={t.sell.choose}
         choices={countries}
-        defaultValue={firstCountryOf(address)}
+        defaultValue={firstCountryOf(address, proposed)}
         onChange={(country) => setTyped({ ...typed, country: String(country) })}
         isRequired
         autoFocus

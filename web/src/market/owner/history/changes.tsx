@@ -2,7 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 
 import { api, bodyOf } from '../../../api/client';
-import { formatMoney } from '../../../texts/format';
+import { formatMoney, type Money } from '../../../texts/format';
 import { currentLanguage, textOf } from '../../../texts/language';
 import { type OwnerTexts, useOwnerTexts } from '../../../texts/owner_texts';
 import { Load, Loading } from '../../../ui/page';
@@ -51,6 +51,7 @@ function Change({ pointer, before, after, earlier }: Difference & { earlier: Set
   const member = stepsOf(pointer).at(-1)!;
   if (member === 'synonyms' && before === null) return <span>{t.owner.search.ownList}</span>;
   if (member === 'synonyms' && after === null) return <span>{t.owner.search.builtInList}</span>;
+  if (member === 'delivery') return <span>{after === null ? t.editors.delivery.builtIn : t.editors.delivery.own}</span>;
   if (Array.isArray(before) && Array.isArray(after)) return <span>{words.reordered}</span>;
   if (isContainer(before)) return <span>{words.removed}</span>;
   if (isContainer(after)) return <span>{words.added({ name: describeEntry(t, after, pointer) })}</span>;
@@ -60,7 +61,7 @@ function Change({ pointer, before, after, earlier }: Difference & { earlier: Set
     const text = String(value);
     if (['logo', 'icon', 'picture'].includes(member)) return <img src={pictureUrl(text)} alt={t.owner.parts.picture} />;
     if (member === 'percent_bp') return formatPercent(Number(value));
-    if (['fixed', 'floor', 'cap'].includes(member))
+    if (['fixed', 'floor', 'cap', 'amount'].includes(member))
       return formatMoney({ amount: Number(value), currency: String(currency) });
     if (typeof value === 'boolean' || ['kind', 'payer', 'way_to_sell'].includes(member)) return describeValue(t, text);
     if (member !== 'colour' || !isColour(text)) return text;
@@ -85,6 +86,7 @@ const describeValue = (t: OwnerTexts, value: string) =>
 
 function describeEntry(t: OwnerTexts, entry: object, list: string): string {
   if (Array.isArray(entry)) return entry.join(', ');
+  if (list.endsWith('/prices')) return formatMoney(childOf(entry, 'price') as Money);
   if (list !== '/fees') return nameOfEntry(entry) || describeValue(t, String(childOf(entry, 'kind')));
   const { payer, percent_bp } = entry as FeeRule;
   return `${describeValue(t, payer)}, ${formatPercent(percent_bp)}`;

@@ -2,6 +2,7 @@ import { api, bodyOf } from '../../../api/client';
 import { textOf } from '../../../texts/language';
 import { useOwnerTexts } from '../../../texts/owner_texts';
 import { Picture } from '../../../ui/listing';
+import type { DeliveryTable } from '../../delivery_table';
 import { translate } from '../../storefront';
 import type { Category } from '../settings';
 import type { StepProps } from './answers';
@@ -10,6 +11,7 @@ import { OptionCards } from './option_cards';
 export interface Preset {
   id: string;
   categories: Category[];
+  delivery: DeliveryTable;
 }
 
 export const presetsQuery = {

@@ -1,5 +1,6 @@
 /** Proposes a language, a currency and a time zone for a market in a country. */
 import { builtInLanguages } from '../../../texts/built_in';
+import { timeZonesOf } from '../../home_country';
 
 /** The countries of each currency. Browsers know a country's language and time zones, but not its money. */
 const countriesByCurrency = `
@@ -25,12 +26,9 @@ const mainZones = `America/New_York America/Toronto America/Mexico_City America/
   America/Buenos_Aires America/Argentina/Buenos_Aires Australia/Sydney Europe/Madrid Europe/Lisbon Europe/Moscow
   Asia/Kuala_Lumpur Asia/Nicosia Asia/Tashkent Asia/Ulaanbaatar`.split(/\s+/);
 
-/** Older browsers have the property in place of the method, and some have neither. */
-type LocaleWithZones = Intl.Locale & { getTimeZones?: () => string[] | undefined; timeZones?: string[] };
-
-function timeZoneIn(locale: LocaleWithZones): string {
+function timeZoneIn(locale: Intl.Locale): string {
   const own = Intl.DateTimeFormat().resolvedOptions().timeZone;
-  const zones = locale.getTimeZones?.() ?? locale.timeZones ?? [];
+  const zones = timeZonesOf(locale);
   return [own, ...mainZones].find((zone) => zones.includes(zone)) ?? zones[0] ?? own;
 }
 

@@ -35,8 +35,8 @@ export function Steps({ defaults, presets }: { defaults: Settings; presets: Pres
   const isUploading = useIsMutating({ mutationKey: uploadKey }) > 0;
   const language = currentLanguage();
   const document = useMemo(() => {
-    const categories = presets.find(({ id }) => id === answers.preset)?.categories ?? defaults.categories;
-    return settingsFrom(answers, defaults, categories, language);
+    const { categories, delivery } = presets.find(({ id }) => id === answers.preset) ?? defaults;
+    return settingsFrom(answers, { ...defaults, delivery }, categories, language);
   }, [answers, defaults, presets, language]);
   const { shown } = usePreview(useMemo(() => ({ ...document, name: document.name || t.owner.title }), [document, t]));
 

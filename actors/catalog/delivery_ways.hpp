@@ -1,0 +1,57 @@
+#pragma once
+/// Finds the ways in which listings of one seller can reach a buyer together, and their prices
+/// (docs/market/delivery.md). The listing page, carts and checkouts ask here. Pure functions, any
+/// thread.
+
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "actors/catalog/shipping.hpp"
+
+namespace resalehub {
+
+namespace market {
+class active_settings;
+}
+
+/// The `shipping_options` and the `delivery` of a listing, and the number of pieces.
+struct delivery_item {
+  shipping_options options = {};
+  std::optional<delivery_terms> terms = {};
+  std::int64_t quantity = 1;
+};
+
+struct delivery_ways {
+  /// In the order standard, express, pickup. Empty if `is_arranged`, or else if the items cannot
+  /// reach the country.
+  shipping_options options = {};
+  /// Set if the price of standard shipping is that of the table for all items, so that the market
+  /// can buy a label. Express shipping never has one.
+  std::optional<sized_parcel> parcel = {};
+  /// No item has a way of delivery: buyer and seller arrange it, and no address is needed.
+  bool is_arranged = false;
+  /// The country for which the prices hold. Null if none was given and no item depends on one.
+  std::optional<std::string> country = {};
+};
+RESALEHUB_DESCRIBE(delivery_ways, options, parcel, is_arranged, country)
+
+/// Returns the ways for one shipment of `items`, whose prices are in the currency `in`.
+///
+/// Shipping must be possible for all items; pick-up for one is enough, because the buyer can take
+/// the others along. Items with a size share the lightest size that carries their weights together.
+/// A way costs the highest of its prices.
+///
+/// An empty `country` stands for a buyer who has not given one yet: the prices are then those for
+/// the sender's country, or else for the first country that a parcel can reach. Without `settings`,
+/// no size has a price.
+delivery_ways find_delivery_ways(const market::active_settings* settings,
+                                 std::span<const delivery_item> items, const currency& in,
+                                 std::string_view country);
+
+/// Returns true if a parcel of this item can reach at least one country.
+bool can_be_shipped(const market::active_settings& settings, const delivery_item& item,
+                    const currency& in);
+
+}  // namespace resalehub

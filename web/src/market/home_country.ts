@@ -1,0 +1,44 @@
+/** The country in which the person probably lives. It is a default that pages show and let people change. */
+import { useQuery } from '@tanstack/react-query';
+
+import { api, bodyOf } from '../api/client';
+import { queryClient, useMe } from '../api/queries';
+import { offeredCountries } from './countries';
+
+const storageKey = 'delivery.country';
+
+export const addressesQuery = {
+  queryKey: ['addresses'],
+  queryFn: async () => (await bodyOf(api.GET('/v1/me/addresses'))).data,
+};
+
+/** Older browsers have the property in place of the method, and some have neither. */
+type LocaleWithZones = Intl.Locale & { getTimeZones?: () => string[] | undefined; timeZones?: string[] };
+
+export const timeZonesOf = (locale: LocaleWithZones) => locale.getTimeZones?.() ?? locale.timeZones ?? [];
+
+let guessed: (string | undefined)[] | undefined;
+
+/** The time zone goes first, because many people use an English browser elsewhere. */
+function guessCountries() {
+  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const byZone = offeredCountries().find((region) => timeZonesOf(new Intl.Locale('und', { region })).includes(zone));
+  return [byZone, new Intl.Locale(navigator.language).maximize().region];
+}
+
+/** Returns the country of the first address that is loaded, else a guess. It is always one of the market. */
+export function addressCountry(): string {
+  const addresses = queryClient.getQueryData<{ country: string }[]>(addressesQuery.queryKey) ?? [];
+  const offered = offeredCountries();
+  guessed ??= guessCountries();
+  return [...addresses.map(({ country }) => country), ...guessed].find((one) => offered.includes(one!)) ?? offered[0]!;
+}
+
+/** Until the tab is closed, this country goes before that of the addresses. */
+export const chooseHomeCountry = (country: string) => sessionStorage.setItem(storageKey, country);
+
+export function useHomeCountry(): string {
+  useQuery({ ...addressesQuery, enabled: !!useMe() });
+  const chosen = sessionStorage.getItem(storageKey);
+  return chosen && offeredCountries().includes(chosen) ? chosen : addressCountry();
+}
