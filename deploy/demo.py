@@ -88,25 +88,37 @@ def money(text):
             "currency": currency or "EUR"}
 
 
-def location_of(row):
+def town_of(row):
     """Each seller lives in one town."""
-    towns = [("Leipzig", 51.34, 12.37), ("Berlin", 52.52, 13.40), ("Hamburg", 53.55, 9.99),
-             ("Halle", 51.48, 11.97), ("Wien", 48.21, 16.37), ("Malmö", 55.60, 13.00),
-             ("Zürich", 47.38, 8.54)]
+    towns = [("Leipzig", "DE", 51.34, 12.37), ("Berlin", "DE", 52.52, 13.40),
+             ("Hamburg", "DE", 53.55, 9.99), ("Halle", "DE", 51.48, 11.97),
+             ("Wien", "AT", 48.21, 16.37), ("Malmö", "SE", 55.60, 13.00),
+             ("Zürich", "CH", 47.38, 8.54)]
     with_address = {"mara": 0, "tove": 5, "luca": 6}
-    place, north, east = towns[with_address.get(row["seller"], sum(row["seller"].encode()) % 5)]
+    return towns[with_address.get(row["seller"], sum(row["seller"].encode()) % 5)]
+
+
+def location_of(row):
+    place, _, north, east = town_of(row)
     return {"place": place,
             "coordinates": {"latitude_e6": round(north * 1e6), "longitude_e6": round(east * 1e6)}}
 
 
-def shipping_options(row):
-    """Everything can be picked up. What is not bulky and has a price in euros is also sent."""
-    currency = money(row["price"])["currency"]
-    prices = {"pickup": f"0 {currency}"}
-    is_bulky = row["category"].startswith(("furniture", "bikes")) and row["category"] != "bikes.parts"
-    if currency == "EUR" and not is_bulky:
+def delivery_of(row):
+    """Everything can be picked up. What is not bulky and has a price in euros is also sent: with
+    a size of the market's table, or by Tove at her own prices."""
+    currency, category = money(row["price"])["currency"], row["category"]
+    prices, sized = {"pickup": f"0 {currency}"}, {}
+    is_bulky = category.startswith(("furniture", "bikes")) and category != "bikes.parts"
+    if currency == "EUR" and not is_bulky and row["seller"] == "tove":
         prices = {"standard": "4.90", "express": "9.90"} | prices
-    return [{"method": method, "price": money(price)} for method, price in prices.items()]
+    elif currency == "EUR" and not is_bulky:
+        is_small = category.startswith(("books", "clothing.jewellery", "electronics.phones"))
+        is_large = category.startswith(("sports", "music", "art", "garden", "kids.prams"))
+        size = "small" if is_small else "large" if is_large else "medium"
+        sized = {"delivery": {"size": size, "from": town_of(row)[1]}}
+    options = [{"method": method, "price": money(price)} for method, price in prices.items()]
+    return {"shipping_options": options} | sized
 
 
 class Shop:
@@ -210,7 +222,7 @@ class Shop:
         body = {name: row[name] for name in ("title", "category", "condition")} | {
             "description": row["description"].replace("\\n", "\n"),
             "price": money(row["price"]), "quantity": int(row["quantity"]),
-            "shipping_options": shipping_options(row), "location": location_of(row)}
+            "location": location_of(row)} | delivery_of(row)
         if row["fields"]:  # the content of a TOML table
             body |= tomllib.loads(f"fields = {{{row['fields']}}}")
         if row["place"] == 0 and row["category"] in PICTURED:

@@ -11,11 +11,19 @@ constexpr std::size_t key_size_max = 255;
 /// Optional fields that a route with an idempotency key has got after its first release. They stay
 /// here, because later versions have stored fingerprints without them, too.
 constexpr std::pair<std::string_view, std::string_view> newer_fields[] = {
-    {"/v1/admin/legal", "others"}, {"/v1/auth/signup", "time_zone"},
-    {"/v1/checkouts", "address"},  {"/v1/checkouts", "buyer_price"},
-    {"/v1/checkouts", "complete"}, {"/v1/checkouts", "shipments"},
-    {"/v1/listings", "country"},   {"/v1/listings", "fields"},
+    {"/v1/admin/legal", "others"},
+    {"/v1/auth/signup", "time_zone"},
+    {"/v1/checkouts", "address"},
+    {"/v1/checkouts", "buyer_price"},
+    {"/v1/checkouts", "complete"},
+    {"/v1/checkouts", "shipments"},
+    {"/v1/listings", "country"},
+    {"/v1/listings", "fields"},
+    {"/v1/listings", "delivery"},
+    {"/v1/orders/{id}/disputes", "photos"},
+    {"/admin/orders/{id}/disputes", "photos"},
     {"/v1/refunds", "shipping"},
+    {"/v1/checkouts", "pickup_point"},
 };
 
 }  // namespace
@@ -48,7 +56,7 @@ std::string without_unset_newer_fields(std::string_view pattern, std::string can
   for (const auto& [route, field] : newer_fields) {
     if (route != pattern) continue;
     const auto unset = ",\"" + std::string(field) + "\":null";  // a text would escape the quotes
-    if (const auto at = canonical_body.find(unset); at != std::string::npos)
+    for (std::size_t at = 0; (at = canonical_body.find(unset, at)) != std::string::npos;)
       canonical_body.erase(at, unset.size());
   }
   return canonical_body;

@@ -5,8 +5,10 @@ resalehub_test(actors
   accounts/email_claim_test.cpp
   accounts/one_time_code_test.cpp
   accounts/user_test.cpp
+  catalog/delivery_test.cpp
   catalog/import_job_test.cpp
   catalog/listing_ads_test.cpp
+  catalog/listing_editions_test.cpp
   catalog/listing_fields_test.cpp
   catalog/listing_test.cpp
   catalog/picture_test.cpp
@@ -40,16 +42,20 @@ resalehub_test(actors
   money/payout_simulation_test.cpp
   money/payout_test.cpp
   money/provider_event_test.cpp
+  ports/sandbox_carrier_test.cpp
   ports/sandbox_outbox_test.cpp
   ports/sandbox_payment_test.cpp
   ports/sandbox_payout_test.cpp
   promotion/campaign_test.cpp
+  shipping/shipment_test.cpp
   staff/approval_test.cpp
   staff/moderation_case_test.cpp
   staff/rule_book_test.cpp
   staff/support_ticket_test.cpp
+  trade/bundle_discount_test.cpp
   trade/cart_test.cpp
   trade/checkout_at_once_test.cpp
+  trade/checkout_delivery_test.cpp
   trade/checkout_saga_test.cpp
   trade/checkout_simulation_test.cpp
   trade/checkout_test.cpp
@@ -57,6 +63,7 @@ resalehub_test(actors
   trade/departure_test.cpp
   trade/dispute_test.cpp
   trade/offer_test.cpp
+  trade/order_labels_test.cpp
   trade/order_test.cpp
   trade/pricing_test.cpp
   ../support/entity_simulator.cpp
