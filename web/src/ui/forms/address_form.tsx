@@ -6,8 +6,7 @@ import { queryClient, useMe } from '../../api/queries';
 import type { Address } from '../../api/types';
 import { addressFormOf, type AddressPart, type PostalAddress } from '../../market/address_format';
 import { countryChoices, offeredCountries } from '../../market/countries';
-import { addressesQuery } from '../../market/home_country';
-import { storefront } from '../../market/storefront';
+import { addressCountry, addressesQuery } from '../../market/home_country';
 import { textOf, type Texts, useTexts } from '../../texts/language';
 import { Button } from '../button';
 import { Field, Form } from './form';
@@ -16,9 +15,9 @@ import { Select } from './select';
 export { addressesQuery };
 
 /** An address in a country that the market has dropped needs a new country. */
-function firstCountryOf(address?: Address, proposed?: string): string | undefined {
+function firstCountryOf(address?: Address): string | undefined {
   if (address) return offeredCountries().includes(address.country) ? address.country : undefined;
-  return proposed ?? storefront().countries[0];
+  return addressCountry();
 }
 
 function fieldsOf({ account: t }: Texts, form: ReturnType<typeof addressFormOf>) {
@@ -40,12 +39,10 @@ function fieldsOf({ account: t }: Texts, form: ReturnType<typeof addressFormOf>)
 
 interface AddressFormProps {
   address?: Address;
-  /** The country with which a new address begins. */
-  country?: string;
   onDone: (saved?: Address) => Promise<void>;
 }
 
-export function AddressForm({ address, country: proposed, onDone }: AddressFormProps) {
+export function AddressForm({ address, onDone }: AddressFormProps) {
   const t = useTexts();
   const me = useMe();
   const name = queryClient.getQueryData<Address[]>(addressesQuery.queryKey)?.[0]?.name ?? me?.display_name;
@@ -55,7 +52,7 @@ export function AddressForm({ address, country: proposed, onDone }: AddressFormP
   const [typed, setTyped] = useState<PostalAddress>({
     name,
     ...address,
-    country: firstCountryOf(address, proposed) ?? '',
+    country: firstCountryOf(address) ?? '',
   });
   const form = addressFormOf(typed.country);
   const fields = fieldsOf(t, form);
@@ -77,7 +74,7 @@ export function AddressForm({ address, country: proposed, onDone }: AddressFormP
         label={t.account.country}
         placeholder={t.sell.choose}
         choices={countries}
-        defaultValue={firstCountryOf(address, proposed)}
+        defaultValue={firstCountryOf(address)}
         onChange={(country) => setTyped({ ...typed, country: String(country) })}
         isRequired
         autoFocus
