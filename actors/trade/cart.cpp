@@ -110,7 +110,8 @@ std::optional<market::listing_fees> buyer_fees_in_force(const market::active_set
 
 void reprice_line(sale_line& line, const listing::quote* now,
                   const market::active_settings* settings, std::vector<line_problem>& problems);
-view make_view(const contents& cart, std::vector<line_problem> problems);
+view make_view(const contents& cart, std::vector<line_problem> problems,
+               const bundle_discount::by_seller& discounts);
 
 /// Returns the decision for `add_item`: the event, and as reply the cart at the prices quoted in
 /// the command. A line that was added since the gateway read the quotes is shown as it is.
@@ -128,7 +129,7 @@ decision_result make_add_item_decision(const state& s, const add_item& c, event 
     else if (other != c.others.end())
       reprice_line(line, other->quote ? &*other->quote : nullptr, settings, problems);
   }
-  auto shown = make_view(contents_of(std::move(after)), std::move(problems));
+  auto shown = make_view(contents_of(std::move(after)), std::move(problems), c.discounts);
   return decision<event>{.events = {std::move(added)},
                          .reply = {.content = reply_value{std::move(shown)}}};
 }
@@ -542,13 +543,15 @@ bool is_purchasable(const line_view& line, const std::vector<line_problem>& prob
   });
 }
 
-view make_view(const contents& cart, std::vector<line_problem> problems) {
+view make_view(const contents& cart, std::vector<line_problem> problems,
+               const bundle_discount::by_seller& discounts) {
   const auto currency =
       cart.lines.empty() ? cart.main_currency : cart.lines[0].item.unit_price.currency;
   auto lines = make_line_views(cart.lines);
   std::vector<sale_line> purchasable;
   for (std::size_t i = 0; i < lines.size(); ++i)
     if (is_purchasable(lines[i], problems)) purchasable.push_back(cart.lines[i]);
+  pricing::grant_bundle_discounts(purchasable, discounts);
   auto priced = pricing::price_purchase(purchasable, cart.coupons, {}, currency);
   auto actions = table.allowed_actions(cart.phase, role::owner);
   if (cart.is_of_guest)
@@ -565,20 +568,22 @@ view make_view(const contents& cart, std::vector<line_problem> problems) {
                      .total = priced.totals.total,
                      .buyer_fee = priced.totals.buyer_fee},
           .version = cart.version,
-          .allowed_actions = std::move(actions)};
+          .allowed_actions = std::move(actions),
+          .bundle_discounts = std::move(priced.bundle_discounts)};
 }
 
 }  // namespace
 
-view view_of(const state& s, const entity_id&) { return make_view(contents_of(s), {}); }
+view view_of(const state& s, const entity_id&) { return make_view(contents_of(s), {}, {}); }
 
 view view_at_current_prices(contents cart, const std::vector<std::optional<listing::quote>>& quotes,
-                            const market::active_settings* settings) {
+                            const market::active_settings* settings,
+                            const bundle_discount::by_seller& discounts) {
   check(quotes.size() == cart.lines.size(), "every line has a quote");
   std::vector<line_problem> problems;
   for (std::size_t i = 0; i < quotes.size() && cart.phase == phase::open; ++i)
     reprice_line(cart.lines[i], quotes[i] ? &*quotes[i] : nullptr, settings, problems);
-  return make_view(cart, std::move(problems));
+  return make_view(cart, std::move(problems), discounts);
 }
 
 // -- ask ------------------------------------------------------------------------------------------

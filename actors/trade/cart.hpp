@@ -106,6 +106,7 @@ struct add_item {
   listing::quote listing;
   std::int64_t quantity;
   std::vector<line_quote> others = {};  ///< current quotes for the cart's other lines
+  bundle_discount::by_seller discounts = {};
 };
 struct set_quantity {
   std::uint32_t line;
@@ -178,7 +179,7 @@ inline constexpr std::string_view start_another_checkout = "start_another_checko
 
 RESALEHUB_DESCRIBE(open, main_currency, is_of_guest)
 RESALEHUB_DESCRIBE(line_quote, listing_id, quote)
-RESALEHUB_DESCRIBE(add_item, listing, quantity, others)
+RESALEHUB_DESCRIBE(add_item, listing, quantity, others, discounts)
 RESALEHUB_DESCRIBE(accept_price, line, unit_price, listing)
 RESALEHUB_DESCRIBE(set_quantity, line, quantity)
 RESALEHUB_DESCRIBE(remove_item, line)
@@ -317,6 +318,8 @@ struct view {
   totals_view totals;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
+  std::vector<pricing::bundle_discount_view> bundle_discounts = {};  ///< part of `totals.discount`
+  static constexpr std::string_view packed_only_if_set[] = {"bundle_discounts"};
 };
 RESALEHUB_DESCRIBE(complete_response, emptied)
 RESALEHUB_DESCRIBE(contents, id, owner, phase, lines, version, saved, coupons, main_currency,
@@ -326,7 +329,7 @@ RESALEHUB_DESCRIBE(line_problem, line_id, code, detail, meta)
 RESALEHUB_DESCRIBE(totals_view, items, discount, total, buyer_fee)
 RESALEHUB_DESCRIBE(cart_updated, cart_id)
 RESALEHUB_DESCRIBE(view, id, status, lines, saved_for_later, coupons, problems, totals, version,
-                   allowed_actions)
+                   allowed_actions, bundle_discounts)
 
 inline void fill_later_members(totals_view& totals) {
   totals.buyer_fee.currency = totals.total.currency;
@@ -339,7 +342,8 @@ inline void fill_later_members(totals_view& totals) {
 /// the listing is not on sale. A line with another problem than price_changed does not count in the
 /// totals.
 view view_at_current_prices(contents cart, const std::vector<std::optional<listing::quote>>& quotes,
-                            const market::active_settings* settings);
+                            const market::active_settings* settings,
+                            const bundle_discount::by_seller& discounts = {});
 
 RESALEHUB_PROTOCOL(
     cart_id, view,

@@ -7,8 +7,9 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/market/active_settings.hpp"
+#include "actors/trade/checkout_delivery.hpp"
 #include "actors/trade/checkout_saga.hpp"
-#include "actors/trade/coupon_uses.hpp"
+#include "actors/trade/coupons/coupon_uses.hpp"
 #include "actors/trade/sale_terms.hpp"
 
 namespace resalehub::checkout {
@@ -55,46 +56,13 @@ std::map<std::uint32_t, coupon_limit> coupon_limits_of(const purchase& contents)
   return limits;
 }
 
-// -- decide: delivery and payment, at the start or later ------------------------------------------
+// -- decide: the payment, at the start or later ---------------------------------------------------
 
 namespace {
 
 using decision_result = result<decision<event>>;
 
 const reply reply_later{.content = reply_deferred{}};
-
-bool lacks_address(const purchase& contents) {
-  return !contents.address &&
-         std::any_of(contents.shipments.begin(), contents.shipments.end(),
-                     [](const auto& one) { return one.method != shipping_method::pickup; });
-}
-
-std::optional<problem> check_delivery_country(const user::address& address, const context& ctx) {
-  const auto* settings = settings_for_sales(ctx);
-  if (settings == nullptr || settings->allows_country(address.country.value)) return std::nullopt;
-  return invalid_field("/address/country", code::validation_failed,
-                       "this market does not deliver to this country");
-}
-
-/// Sets the address and the shipping methods that the buyer has chosen, but not the total.
-std::optional<problem> choose_delivery(purchase& contents, const update_body& chosen,
-                                       const context& ctx) {
-  if (chosen.address) {
-    TRY_VOID(user::check_address(*chosen.address, "/address"));
-    TRY_VOID(check_delivery_country(*chosen.address, ctx));
-    contents.address = chosen.address;
-  }
-  for (const auto& choice : chosen.shipments.value_or(std::vector<shipping_choice>{})) {
-    const auto seller = id_from_text<user_id>(choice.seller_id.value);
-    const auto found = std::find_if(contents.shipments.begin(), contents.shipments.end(),
-                                    [&](const auto& one) { return one.seller_id == seller; });
-    if (found == contents.shipments.end() || !pricing::find_option(found->options, choice.method))
-      return invalid_field("/shipments", code::validation_failed,
-                           "must name shipments of this checkout and one of their options");
-    found->method = choice.method;
-  }
-  return std::nullopt;
-}
 
 std::optional<problem> check_method(const std::optional<std::string>& method, const money& total) {
   if (method) return psp::check_payment_method(*method);
@@ -151,47 +119,37 @@ std::optional<problem> check_wanted_lines(const std::vector<wanted_line>& lines,
   return std::nullopt;
 }
 
-std::optional<market::listing_fees> fees_to_keep(const start& c, const listing::quote& quote,
+std::optional<market::listing_fees> fees_to_keep(const start& c, const wanted_line& line,
                                                  const context& ctx) {
-  if (c.offer) return c.offer_fees;
+  if (c.offer) return line.offer_fees;
   // Until the settings are saved, their only rule is the commission, which `terms` has already.
   const auto* settings = settings_for_sales(ctx);
-  return settings && settings->revision() > 0 ? fees_in_force(settings, quote) : std::nullopt;
+  return settings && settings->revision() > 0 ? fees_in_force(settings, line.listing)
+                                              : std::nullopt;
 }
 
 result<std::vector<sale_line>> sale_lines_of(const start& c, const context& ctx) {
   std::vector<sale_line> lines;
-  for (const auto& [quote, quantity, seen_price] : c.lines) {
+  for (const auto& wanted : c.lines) {
+    const auto& quote = wanted.listing;
+    const auto& seen_price = wanted.buyer_price;
     sale_line line{.number = static_cast<std::uint32_t>(lines.size() + 1),
                    .item = {.listing_id = quote.listing_id,
                             .seller_id = quote.seller_id,
                             .title = quote.title,
-                            .quantity = quantity,
+                            .quantity = wanted.quantity,
                             .unit_price = quote.unit_price},
-                   .fees = fees_to_keep(c, quote, ctx)};
+                   .fees = fees_to_keep(c, wanted, ctx),
+                   .edition = quote.edition,
+                   .delivery = quote.delivery};
     if (!quote.category.empty()) line.category = quote.category;
     if (seen_price && *seen_price != buyer_unit_price(line))
       return price_changed_problem(*seen_price, buyer_unit_price(line))
           .with("listing_id", to_text(quote.listing_id));
     lines.push_back(std::move(line));
   }
+  if (!c.offer && has_bundles(ctx.format)) pricing::grant_bundle_discounts(lines, c.discounts);
   return lines;
-}
-
-/// Adds a shipment, with its first option, for each seller whose listings have shipping options.
-void add_shipments(purchase& contents, const std::vector<wanted_line>& wanted) {
-  std::map<user_id, std::vector<shipping_options>> by_seller;
-  for (const auto& line : contents.lines) {
-    const auto& options = wanted[line.number - 1].listing.shipping_options;
-    by_seller[line.item.seller_id].push_back(options);
-    if (!options.empty()) contents.line_shipping[line.number] = options;
-  }
-  for (const auto& [seller, all] : by_seller) {
-    if (std::all_of(all.begin(), all.end(), [](const auto& one) { return one.empty(); })) continue;
-    const auto options = pricing::combine_shipping_options(all, contents.total.currency);
-    contents.shipments.push_back(
-        {.seller_id = seller, .options = options, .method = options.front().method});
-  }
 }
 
 /// Adds the coupons that lower the price, so that no use of a coupon is spent for nothing.
@@ -254,8 +212,9 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
                               .terms = c.terms,
                               .email_key = c.email_key};
   TRY_VOID(add_coupons(contents, c.coupons));
-  add_shipments(contents, c.lines);
-  if (c.delivery) TRY_VOID(choose_delivery(contents, *c.delivery, ctx));
+  TRY_VOID(add_shipments(contents, c, ctx));
+  if (c.delivery)
+    TRY_VOID(choose_delivery(contents, {.body = *c.delivery, .sells_labels = c.sells_labels}, ctx));
   contents.total = price_of(contents).totals.total;
   if (c.complete) TRY_VOID(check_completion(*c.complete, contents, ctx));
   saga d{s, ctx};
@@ -299,7 +258,7 @@ decision_result handle(const state& s, const update& c, const context& ctx) {
   TRY_VOID(check_not_ended(s, ctx));
   TRY_VOID(table.next(s.phase, c, role::buyer));
   auto after = s.purchase;
-  TRY_VOID(choose_delivery(after, c.body, ctx));
+  TRY_VOID(choose_delivery(after, c, ctx));
   if (after == s.purchase) return decision<event>{};
   saga d{s, ctx};
   d.drop_payment();  // it was made for the old prices
@@ -470,6 +429,7 @@ void apply_event(state& s, const reserving_started& e) {
   ++s.last_hold;
   const auto lines = s.purchase.lines.size() + coupon_limits_of(s.purchase).size();
   for (std::uint32_t line = 1; line <= lines; ++line) {
+    if (s.purchase.offer && line > 1 && line <= s.purchase.lines.size()) continue;
     s.holds[line] = s.last_hold;
     s.pending_steps.insert(s.make_step_for_line(step_kind::hold, line));
   }
@@ -613,7 +573,8 @@ view view_of(const state& s, const entity_id&) {
          .allowed_actions = table.allowed_actions(s.phase, role::buyer),
          .is_payment_clearing = s.is_payment_clearing,
          .decline_code = s.decline_code,
-         .dropped_payment_id = s.dropped_payment};
+         .dropped_payment_id = s.dropped_payment,
+         .bundle_discounts = std::move(priced.bundle_discounts)};
   if (s.is_payment_clearing) {
     v.reservation_expires_at.reset();
     v.allowed_actions.clear();

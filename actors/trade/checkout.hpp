@@ -26,6 +26,7 @@ namespace resalehub::checkout {
 struct shipping_choice {
   id_text seller_id;
   shipping_method method;
+  std::optional<resalehub::pickup_point> pickup_point = {};  ///< empty: to the address
 };
 using payment_method_text = text<1, 200, text_form::printable_ascii>;
 struct completion_body {
@@ -57,7 +58,7 @@ struct complete_body {
   /// A payment method is required unless the checkout's total is 0.
   std::optional<payment_method_text> payment_method = {};
 };
-RESALEHUB_DESCRIBE(shipping_choice, seller_id, method)
+RESALEHUB_DESCRIBE(shipping_choice, seller_id, method, pickup_point)
 RESALEHUB_DESCRIBE(completion_body, payment_method, expected_total)
 RESALEHUB_DESCRIBE(start_body, cart_id, listing_id, quantity, offer_id, coupon_codes, buyer_price,
                    address, shipments, complete)
@@ -138,7 +139,7 @@ struct seller_order {
 };
 RESALEHUB_DESCRIBE(seller_order, order_id, seller)
 
-/// The contents of the purchase. Only the address and the shipping methods, and with them the
+/// The contents of the purchase. Only the address and the shipments, and with them the
 /// total, change after the start, and never during a payment.
 struct purchase {
   user_id buyer;
@@ -147,7 +148,7 @@ struct purchase {
   std::vector<sale_line> lines;  ///< one line for each listing
   money total;
   instant started_at;
-  std::optional<offer_id> offer = {};  ///< if set, the only line is reserved there
+  std::optional<offer_id> offer = {};  ///< if set, line 1 stands for all lines there
   std::vector<coupon::terms> coupons = {};
   /// The options of the listings that have some, by line. The listings check that they still apply.
   std::map<std::uint32_t, shipping_options> line_shipping = {};
@@ -231,6 +232,8 @@ struct wanted_line {
   std::int64_t quantity;
   /// If set, another price with the buyer's fee is refused with price_changed.
   std::optional<money> buyer_price = {};
+  /// With `start::offer`: the rules that it has kept, which take the place of those in force.
+  std::optional<market::listing_fees> offer_fees = {};
 };
 /// Makes `start` go on like `complete`. If the checkout cannot be paid as it is, none is created.
 struct completion {
@@ -246,16 +249,17 @@ struct start {
   /// A coupon that lowers no price is refused, or left out if it comes from a cart.
   std::vector<coupon::terms> coupons = {};
   order::terms terms = {};
-  /// With `offer`: the rules that it has kept, which take the place of those in force.
-  std::optional<market::listing_fees> offer_fees = {};
   /// A keyed hash of the buyer's e-mail address, if a coupon has a limit for each person.
   std::optional<std::string> email_key = {};
   /// Like `complete`, it needs `has_purchase_at_once`: an older node would ignore it.
   std::optional<update_body> delivery = {};
   std::optional<completion> complete = {};
+  bundle_discount::by_seller discounts = {};  ///< not for an offer, whose prices are agreed
+  bool sells_labels = false;                  ///< the market has a carrier
 };
 struct update {
   update_body body;
+  bool sells_labels = false;
 };
 struct reserve {
   milliseconds reservation_ms;  ///< how long the stock is reserved
@@ -294,11 +298,11 @@ struct expire_reservation {
 struct retry_step {
   checkout::step step;
 };
-RESALEHUB_DESCRIBE(wanted_line, listing, quantity, buyer_price)
+RESALEHUB_DESCRIBE(wanted_line, listing, quantity, buyer_price, offer_fees)
 RESALEHUB_DESCRIBE(completion, payment_method, reservation_ms, expected_total)
-RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms, offer_fees, email_key, delivery,
-                   complete)
-RESALEHUB_DESCRIBE(update, body)
+RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms, email_key, delivery, complete,
+                   discounts, sells_labels)
+RESALEHUB_DESCRIBE(update, body, sells_labels)
 RESALEHUB_DESCRIBE(extend, reservation_ms)
 RESALEHUB_DESCRIBE(reserve, reservation_ms)
 RESALEHUB_DESCRIBE(complete, payment_method, reservation_ms, needs_payment)
@@ -470,15 +474,16 @@ struct view {
   bool is_payment_clearing = false;
   std::optional<std::string> decline_code = {};
   std::optional<resalehub::payment_id> dropped_payment_id = {};
-  static constexpr std::string_view packed_only_if_set[] = {"is_payment_clearing", "decline_code",
-                                                            "dropped_payment_id"};
+  std::vector<pricing::bundle_discount_view> bundle_discounts = {};  ///< part of `totals.discount`
+  static constexpr std::string_view packed_only_if_set[] = {
+      "is_payment_clearing", "decline_code", "dropped_payment_id", "bundle_discounts"};
 };
 RESALEHUB_DESCRIBE(event_data, buyer_id, amount)
 RESALEHUB_DESCRIBE(order_group_data, order_group_id, buyer_id, title, amount)
 RESALEHUB_DESCRIBE(view, id, status, lines, offer_id, coupons, shipments, address, requirements,
                    totals, reservation_expires_at, order_group_id, order_ids, payment_id,
                    created_at, version, allowed_actions, is_payment_clearing, decline_code,
-                   dropped_payment_id)
+                   dropped_payment_id, bundle_discounts)
 
 RESALEHUB_PROTOCOL(
     checkout_id, view,

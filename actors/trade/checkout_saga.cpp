@@ -5,7 +5,8 @@
 #include "actors/accounts/user.hpp"
 #include "actors/money/payment.hpp"
 #include "actors/trade/cart.hpp"
-#include "actors/trade/coupon_uses.hpp"
+#include "actors/trade/checkout_delivery.hpp"
+#include "actors/trade/coupons/coupon_uses.hpp"
 #include "actors/trade/order.hpp"
 #include "base/check.hpp"
 
@@ -66,7 +67,8 @@ send make_hold_effect(const state& s, const context& ctx, const step& which) {
   listing::hold stock{.round = which.attempt,
                       .buyer = s.purchase.buyer,
                       .quantity = item->quantity,
-                      .unit_price = item->unit_price};
+                      .unit_price = item->unit_price,
+                      .delivery = s.purchase.lines.at(which.number - 1).delivery};
   const auto& shipping = s.purchase.line_shipping;
   if (shipping.contains(which.number)) stock.shipping_options = shipping.at(which.number);
   return send_for_line(s, ctx, which.number, std::move(stock), packed(which));
@@ -98,12 +100,12 @@ order::place make_place_order_command(const state& s, const user_id& seller) {
                          .total = price.total,
                          .placed_at = s.captured_at,
                          .terms = s.purchase.terms};
-  if (price.method != shipping_method::pickup) details.address = s.purchase.address;
   for (const auto& [line, by_seller, by_marketplace] : price.lines) {
     details.lines.push_back(line);
     if (by_seller + by_marketplace > 0)
       details.discounts[line.number] = {.seller = by_seller, .marketplace = by_marketplace};
   }
+  freeze_delivery(s.purchase, details);
   return {std::move(details)};
 }
 

@@ -1,9 +1,12 @@
 #include "actors/trade/offer.hpp"
 
+#include "actors/catalog/delivery_ways.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/trade/offer_items.hpp"
+#include "actors/trade/room_commands.hpp"
 #include "actors/trade/sale_terms.hpp"
 #include "base/json.hpp"
 #include "base/variant.hpp"
@@ -55,9 +58,10 @@ role role_of(const state& s, const entity_id& caller) {
   if (caller == s.subject.buyer) return role::buyer;
   if (caller == s.subject.listing.seller_id) return role::seller;
   if (caller == s.subject.id) return role::system;
-  const bool is_saga = sent_by::entity<checkout_id, departure::departure_id>.includes(caller) ||
-                       caller == s.subject.listing.listing_id;
-  return is_saga ? role::saga : role::anyone;
+  if (sent_by::entity<checkout_id, departure::departure_id>.includes(caller)) return role::saga;
+  for (std::uint32_t position = 0; position <= s.subject.others.size(); ++position)
+    if (caller == listing_at(s.subject, position)) return role::saga;
+  return role::anyone;
 }
 
 bool is_party(role who) { return who == role::buyer || who == role::seller; }
@@ -75,23 +79,19 @@ phase phase_at(const state& s, instant now) {
 
 set_timer expire_at(instant at) { return set_timer_at<command>(expiry_timer, at, expire{at}); }
 
-send to_listing(const state& s, const listing::reservation_command& c, std::string tag = {}) {
-  return {.to = s.subject.listing.listing_id, .command = packed(c), .tag = std::move(tag)};
-}
-
 deferred_reply reply_to_accept(const state& s, decltype(deferred_reply::content) content) {
   return {.request = s.waiting,
           .by = responder(s) == role::buyer ? s.subject.buyer : s.subject.listing.seller_id,
           .content = std::move(content)};
 }
 
-/// Enters a final phase, and releases or converts the reserved stock. In the phase `accepting` the
-/// stock is released when the listing's answer arrives.
+/// Enters a final phase, and releases or converts the reserved stock. A listing that has not
+/// answered yet gets its stock back when its answer arrives.
 decision<event> end_offer(const state& s, phase to, role by) {
   decision<event> d{.events = {ended{.phase = to, .by = by}},
                     .effects = {cancel_timer{expiry_timer}}};
-  if (to == phase::ordered) d.effects.push_back(to_listing(s, convert{s.attempt}));
-  if (s.phase == phase::accepted) d.effects.push_back(to_listing(s, release{s.attempt}));
+  if (to == phase::ordered) convert_items(s, d.effects);
+  else release_items(s, d.effects);
   if (s.phase == phase::accepting)
     d.deferred_replies.push_back(
         reply_to_accept(s, invalid_transition_problem(action<accept>, name_of(to), {})));
@@ -100,41 +100,106 @@ decision<event> end_offer(const state& s, phase to, role by) {
 
 // -- decide: buyer and seller ---------------------------------------------------------------------
 
-std::optional<problem> check_amount(const money& amount, const money& list_price) {
+std::optional<problem> check_amount(const money& amount, const subject& about) {
+  const auto list_price = list_price_of(about);
   if (amount.currency != list_price.currency)
     return problem{code::currency_mismatch, "an offer has the currency of its listing"};
-  if (amount.amount < 1 || amount.amount > list_price.amount)
-    return invalid_field("/amount", code::out_of_range,
-                         "must be more than zero and at most the price of the listing");
+  if (amount.amount >= 1 && amount.amount <= list_price.amount) return std::nullopt;
+  return invalid_field("/amount", code::out_of_range,
+                       about.others.empty()
+                           ? "must be more than zero and at most the price of the listing"
+                           : "must be more than zero and at most the sum of the prices");
+}
+
+/// Returns the first problem that `check` finds with a listing, and adds the listing's id.
+std::optional<problem> check_each_listing(const subject& about, const auto& check) {
+  for (const auto& one : items_of(about))
+    if (auto refused = check(one.listing))
+      return std::move(*refused).with("listing_id", to_text(one.listing.listing_id));
   return std::nullopt;
 }
 
-decision_result handle(const state& s, const make& c, const context& ctx) {
-  if (role_of(s, ctx.caller) == role::buyer) return decision<event>{};  // a retry
-  const auto& quote = c.listing;
-  if (!table.next(s.phase, c, role::buyer) || quote.sale_status == listing::sale_status::off_sale)
-    return entity_not_found();
+std::optional<problem> check_all_can_be_sold(const subject& about, const context& ctx) {
+  return check_each_listing(about,
+                            [&](const listing::quote& one) { return check_can_be_sold(ctx, one); });
+}
+
+std::optional<problem> check_takes_offers(const listing::quote& quote, const context& ctx) {
+  if (quote.sale_status == listing::sale_status::off_sale) return entity_not_found();
   if (quote.seller_id == ctx.caller)
     return problem{code::forbidden, "sellers cannot make offers for their own listings"};
   TRY_VOID(check_can_be_sold(ctx, quote));
   if (!quote.allows_offers) return problem{code::forbidden, "this listing has a fixed price"};
-  TRY_VOID(check_amount(c.body.amount.value, quote.unit_price));
-  const auto quantity = c.body.quantity.value_or(1).value;
-  if (quote.available < quantity) return not_enough_stock(quote.available);
-  const user_id buyer{ctx.caller};
-  return decision<event>{
+  return std::nullopt;
+}
+
+std::optional<problem> check_bundle(const subject& about, const context& ctx) {
+  if (!has_bundles(ctx.format)) return require_format(ctx.format, data_format);
+  if (about.others.size() >= bundle_size_max || about.quantity != 1)
+    return problem{code::limit_exceeded, "a bundle has one piece each of a few listings"}.with(
+        "max", std::int64_t{bundle_size_max});
+  std::set<listing_id> seen;
+  return check_each_listing(about, [&](const listing::quote& one) -> std::optional<problem> {
+    if (!seen.insert(one.listing_id).second)
+      return invalid_field("/listing_ids", code::validation_failed, "has a listing twice");
+    if (one.seller_id != about.listing.seller_id)
+      return invalid_field("/listing_ids", code::validation_failed,
+                           "must be listings of one seller");
+    if (one.unit_price.currency != about.listing.unit_price.currency)
+      return problem{code::currency_mismatch, "a bundle has one currency"};
+    return std::nullopt;
+  });
+}
+
+/// Nobody could pay for a bundle that cannot be delivered, although it would reserve its stock.
+std::optional<problem> check_bundle_delivery(const subject& about, const context& ctx) {
+  std::vector<delivery_item> items;
+  for (const auto& one : items_of(about))
+    items.push_back({.options = one.listing.shipping_options, .terms = one.listing.delivery});
+  const auto ways =
+      find_delivery_ways(settings_for_sales(ctx), items, about.listing.unit_price.currency, "");
+  if (ways.is_arranged || !ways.options.empty()) return std::nullopt;
+  return problem{code::delivery_unavailable, "no way of delivery takes these items together"};
+}
+
+subject make_subject(const make& c, const context& ctx) {
+  const auto* settings = settings_for_sales(ctx);
+  subject about{.id = offer_id{ctx.self},
+                .buyer = user_id{ctx.caller},
+                .listing = c.listing,
+                .quantity = c.body.quantity.value_or(1).value,
+                .durations = c.durations,
+                .fees = fees_in_force(settings, c.listing)};
+  for (const auto& other : c.others)
+    about.others.push_back({.listing = other, .fees = fees_in_force(settings, other)});
+  return about;
+}
+
+decision_result handle(const state& s, const make& c, const context& ctx) {
+  if (role_of(s, ctx.caller) == role::buyer) return decision<event>{};  // a retry
+  if (!table.next(s.phase, c, role::buyer)) return entity_not_found();
+  const auto about = make_subject(c, ctx);
+  TRY_VOID(check_each_listing(
+      about, [&](const listing::quote& one) { return check_takes_offers(one, ctx); }));
+  if (!about.others.empty()) {
+    TRY_VOID(check_bundle(about, ctx));
+    TRY_VOID(check_bundle_delivery(about, ctx));
+  }
+  TRY_VOID(check_amount(c.body.amount.value, about));
+  TRY_VOID(check_each_listing(about, [&](const listing::quote& one) -> std::optional<problem> {
+    if (one.available < about.quantity) return not_enough_stock(one.available);
+    return std::nullopt;
+  }));
+  decision<event> d{
       .events = {made{
-          .subject = {.id = offer_id{ctx.self},
-                      .buyer = buyer,
-                      .listing = quote,
-                      .quantity = quantity,
-                      .durations = c.durations,
-                      .fees = fees_in_force(settings_for_sales(ctx), quote)},
+          .subject = about,
           .proposal = {.by = role::buyer, .amount = c.body.amount.value, .at = ctx.now}}},
       .reply = {.created = true},
-      .effects = {expire_at(ctx.now + c.durations.response_ms),
-                  send_to<std::variant<listing::add_offer>>(
-                      quote.listing_id, listing::add_offer{.buyer = buyer, .made_at = ctx.now})}};
+      .effects = {expire_at(ctx.now + c.durations.response_ms)}};
+  for (const auto& one : items_of(about))
+    d.effects.emplace_back(send_to<std::variant<listing::add_offer>>(
+        one.listing.listing_id, listing::add_offer{.buyer = about.buyer, .made_at = ctx.now}));
+  return d;
 }
 
 decision_result handle(const state& s, const counter& c, const context& ctx) {
@@ -143,11 +208,11 @@ decision_result handle(const state& s, const counter& c, const context& ctx) {
   const auto& last = s.proposals.back();
   if (is_pending && last.by == next.by && last.amount == next.amount) return decision<event>{};
   TRY_VOID(table.next(phase_at(s, ctx.now), c, next.by));
-  TRY_VOID(check_can_be_sold(ctx, s.subject.listing));
+  TRY_VOID(check_all_can_be_sold(s.subject, ctx));
   if (s.proposals.size() >= rounds_max)
     return problem{code::limit_exceeded, "this is the last round: accept or reject"}.with(
         "max", std::int64_t{rounds_max});
-  TRY_VOID(check_amount(next.amount, s.subject.listing.unit_price));
+  TRY_VOID(check_amount(next.amount, s.subject));
   return decision<event>{.events = {countered{next}},
                          .effects = {expire_at(ctx.now + s.subject.durations.response_ms)}};
 }
@@ -161,14 +226,10 @@ decision_result handle(const state& s, const accept& c, const context& ctx) {
     return problem{code::idempotency_in_progress, "this offer is being accepted"};
   }
   TRY_VOID(table.next(phase_at(s, ctx.now), c, who));
-  TRY_VOID(check_can_be_sold(ctx, s.subject.listing));
-  const hold stock{.round = s.attempt + 1,
-                   .buyer = s.subject.buyer,
-                   .quantity = s.subject.quantity,
-                   .unit_price = s.proposals.back().amount};
-  return decision<event>{.events = {accepting_started{ctx.request}},
-                         .reply = later,
-                         .effects = {to_listing(s, stock, packed(stock.round))}};
+  TRY_VOID(check_all_can_be_sold(s.subject, ctx));
+  decision<event> d{.events = {accepting_started{ctx.request}}, .reply = later};
+  hold_items(s, d.effects);
+  return d;
 }
 
 template <class Command>
@@ -204,19 +265,30 @@ decision_result handle(const state& s, const supersede& c, const context&) {
   return to ? end_offer(s, *to, role::system) : decision<event>{};
 }
 
-/// Handles the listing's answer to `hold`. A retried hold may succeed after its first attempt was
-/// refused, or after the offer has ended; such a reservation is released.
+/// Makes the offer pending again, without stock.
+decision<event> refuse_acceptance(const state& s, problem why) {
+  decision<event> d{.events = {responder(s) == role::buyer ? event{returned_to_buyer{}}
+                                                           : event{returned_to_seller{}}},
+                    .deferred_replies = {reply_to_accept(s, std::move(why))}};
+  release_items(s, d.effects);
+  return d;
+}
+
+/// Handles a listing's answer to `hold`. A hold may succeed after another listing or its own first
+/// attempt was refused, or after the offer has ended; such a reservation is released.
 decision_result handle(const state& s, const receive_answer& c, const context& ctx) {
-  auto round = unpack_trusted<std::uint32_t>(c.tag, "the tag of an answer is a packed round");
-  if (s.phase != phase::accepting || round != s.attempt) {
-    const bool is_needed = round == s.attempt && (s.phase == phase::accepted || s.checkout);
+  const auto tag = read_hold_tag(s, c.tag);
+  if (s.phase != phase::accepting || tag.round != s.attempt) {
+    const bool is_needed = tag.round == s.attempt && (s.phase == phase::accepted || s.checkout);
     if (c.refused || is_needed) return decision<event>{};
-    return decision<event>{.effects = {to_listing(s, release{round})}};
+    return decision<event>{.effects = {release_item(s, tag)}};
   }
+  if (s.held_items.contains(tag.position)) return decision<event>{};
   if (c.refused)
-    return decision<event>{.events = {responder(s) == role::buyer ? event{returned_to_buyer{}}
-                                                                  : event{returned_to_seller{}}},
-                           .deferred_replies = {reply_to_accept(s, *c.refused)}};
+    return refuse_acceptance(
+        s, problem{*c.refused}.with("listing_id", to_text(listing_at(s.subject, tag.position))));
+  if (s.held_items.size() < s.subject.others.size())
+    return decision<event>{.events = {item_held{tag.position}}};
   const auto expires_at = ctx.now + s.subject.durations.reservation_ms;
   return decision<event>{.events = {accepted{expires_at}},
                          .effects = {expire_at(expires_at)},
@@ -279,11 +351,14 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   if (!may_send(c, role_of(s, ctx.caller))) return entity_not_found();
   auto d = visit_one([&](const auto& one) { return handle(s, one, ctx); }, c);
   if (d && !user_id::has_same_kind(ctx.caller)) d->reply = empty_reply();
-  if (!d || d->events.empty()) return d;
+  if (!d || d->events.empty() || is_one_of<item_held>(d->events.front())) return d;
   const auto* first = std::get_if<made>(&d->events.front());
   const auto& about = first ? first->subject : s.subject;
   for (const auto& party : {about.buyer, about.listing.seller_id})
     d->effects.push_back(push{.channel = user_channel(party), .type = "offer.updated", .body = {}});
+  if (is_one_of<made, countered, accepted>(d->events.front()))
+    room::announce_offer(ctx, about.listing.listing_id, about.buyer, about.listing.seller_id,
+                         d->effects);
   return d;
 }
 
@@ -305,12 +380,17 @@ void apply_event(state& s, const accepting_started& e) {
   s.waiting = e.waiting;
   ++s.attempt;
 }
+void apply_event(state& s, const item_held& e) { s.held_items.insert(e.position); }
+void end_accepting(state& s, phase next) {
+  s.phase = next;
+  s.held_items.clear();
+}
 void apply_event(state& s, const accepted& e) {
-  s.phase = phase::accepted;
+  end_accepting(s, phase::accepted);
   s.expires_at = e.expires_at;
 }
-void apply_event(state& s, const returned_to_seller&) { s.phase = phase::pending_seller; }
-void apply_event(state& s, const returned_to_buyer&) { s.phase = phase::pending_buyer; }
+void apply_event(state& s, const returned_to_seller&) { end_accepting(s, phase::pending_seller); }
+void apply_event(state& s, const returned_to_buyer&) { end_accepting(s, phase::pending_buyer); }
 void apply_event(state& s, const checkout_attached& e) {
   s.phase = phase::checking_out;
   s.checkout = e.checkout;
@@ -320,7 +400,7 @@ void apply_event(state& s, const checkout_detached&) {
   s.phase = phase::accepted;
   s.checkout.reset();
 }
-void apply_event(state& s, const ended& e) { s.phase = e.phase; }
+void apply_event(state& s, const ended& e) { end_accepting(s, e.phase); }
 
 summary summary_of(const state& s) {
   return {.listing_id = s.subject.listing.listing_id,
@@ -332,9 +412,16 @@ summary summary_of(const state& s) {
           .expires_at = s.expires_at};
 }
 
-std::optional<market::fee_quote> quote_latest_proposal(const state& s) {
-  if (!s.subject.fees) return std::nullopt;
-  return market::quote_fees(*s.subject.fees, s.proposals.back().amount);
+std::vector<bundle_item> bundle_of(const state& s) {
+  std::vector<bundle_item> bundle;
+  if (s.subject.others.empty()) return bundle;
+  const auto agreed = items_at_latest_proposal(s);
+  for (const auto& [quote, fees] : items_of(s.subject))
+    bundle.push_back({.listing_id = quote.listing_id,
+                      .title = quote.title,
+                      .list_price = quote.unit_price,
+                      .amount = agreed[bundle.size()].listing.unit_price});
+  return bundle;
 }
 
 }  // namespace
@@ -347,12 +434,12 @@ view view_of(const state& s, const entity_id& viewer) {
   const auto who = role_of(s, viewer);
   auto actions = table.allowed_actions(s.phase, who);
   if (s.proposals.size() >= rounds_max) std::erase(actions, action<counter>);
-  const auto with_fees = quote_latest_proposal(s);
+  const auto with_fees = latest_proposal_after_fees(s);
   return {.id = s.subject.id,
           .summary = summary_of(s),
           .buyer = {.id = s.subject.buyer},
           .seller = {.id = s.subject.listing.seller_id},
-          .list_price = s.subject.listing.unit_price,
+          .list_price = list_price_of(s.subject),
           .status = s.phase,
           .round = s.proposals.size(),
           .proposals = s.proposals,
@@ -361,7 +448,8 @@ view view_of(const state& s, const entity_id& viewer) {
           .allowed_actions = std::move(actions),
           .buyer_price = with_fees ? with_fees->buyer_price : s.proposals.back().amount,
           .seller_gets = with_fees && who == role::seller ? std::optional{with_fees->seller_gets}
-                                                          : std::nullopt};
+                                                          : std::nullopt,
+          .bundle = bundle_of(s)};
 }
 
 std::string push_body_json(const state& s) {
@@ -373,11 +461,11 @@ result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (std::holds_alternative<read>(q) && is_party(who)) return reply_value{view_of(s, ctx.caller)};
   if (who != role::buyer) return entity_not_found();
   TRY_VOID(check_purchasable(s, ctx.now));
-  if (std::holds_alternative<read_fees>(q)) return reply_value{kept_fees{s.subject.fees}};
-  auto quote = s.subject.listing;
-  quote.unit_price = s.proposals.back().amount;
-  quote.available = s.subject.quantity;
-  return reply_value{quote};
+  agreed_items agreed{items_at_latest_proposal(s)};
+  if (std::holds_alternative<read_items>(q)) return reply_value{std::move(agreed)};
+  // A gateway that has not learned of the new format yet must not buy a part of a bundle.
+  if (agreed.items.size() > 1) return *require_format(oldest_data_format, data_format);
+  return reply_value{std::move(agreed.items.front().listing)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -403,10 +491,11 @@ constexpr auto offer_events = make_event_types<event_data>(
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   const auto add = [&](event_name<event_data> type, role by) {
     event_data data{.summary = summary_of(s), .by = by};
-    if (const auto with_fees = quote_latest_proposal(s)) {
+    if (const auto with_fees = latest_proposal_after_fees(s)) {
       data.buyer_price = with_fees->buyer_price;
       data.seller_gets = with_fees->seller_gets;
     }
+    if (!s.subject.others.empty()) data.bundle_size = std::ssize(s.subject.others) + 1;
     feed.add(type, data, {s.subject.buyer, s.subject.listing.seller_id});
   };
   if (std::holds_alternative<made>(e)) add(offer_events["offer.made"], role::buyer);

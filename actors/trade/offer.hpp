@@ -1,13 +1,15 @@
 #pragma once
 /// A negotiation about the price of a listing: buyer and seller propose amounts in turn, until one
-/// of them accepts or ends it. The offer has the slot of its listing.
+/// of them accepts or ends it. The offer has the slot of its listing. An offer for a bundle covers
+/// one piece each of several listings of one seller, and its amounts are for all of them together.
 ///
-/// An accepted offer reserves the stock at the listing. For a checkout it then takes the place of
-/// the listing: it answers `hold`, `release` and `convert`, for one checkout at a time. The stock
-/// therefore never changes its holder, and stays reserved if a checkout ends unpaid. The offer does
-/// not expire while a checkout holds it, because the payment may succeed.
+/// An accepted offer reserves the stock at all its listings, or at none. For a checkout it then
+/// takes their place: it answers `hold`, `release` and `convert`, for one checkout at a time. The
+/// stock therefore never changes its holder, and stays reserved if a checkout ends unpaid. The
+/// offer does not expire while a checkout holds it, because the payment may succeed.
 
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -21,6 +23,7 @@ namespace resalehub::offer {
 
 /// Limit of the proposals of both sides together.
 inline constexpr std::size_t rounds_max = 5;
+inline constexpr std::size_t bundle_size_max = 20;
 
 /// Returns the name of the index that lists a person's offers, newest first. The value of a row is
 /// the name of the person's role. The rows are in the slots of the sellers.
@@ -32,10 +35,15 @@ struct make_body {
   price amount;  ///< for one piece
   std::optional<bounded_integer<1, line_quantity_max>> quantity = {};
 };
+struct bundle_body {
+  std::vector<id_text> listing_ids;
+  price amount;  ///< for all of them together
+};
 struct counter_body {
   price amount;
 };
 RESALEHUB_DESCRIBE(make_body, amount, quantity)
+RESALEHUB_DESCRIBE(bundle_body, listing_ids, amount)
 RESALEHUB_DESCRIBE(counter_body, amount)
 
 // -- state ----------------------------------------------------------------------------------------
@@ -44,14 +52,14 @@ enum class phase {
   absent,
   pending_seller,
   pending_buyer,
-  accepting,     ///< waits until the listing has reserved the stock
+  accepting,     ///< waits until the listings have reserved the stock
   accepted,      ///< the buyer can buy at the agreed price until `expires_at`
   checking_out,  ///< a checkout holds the offer
   ordered,
   rejected,
   withdrawn,
   expired,
-  superseded,  ///< the listing is sold or closed, or a newer offer has replaced this one
+  superseded,  ///< a listing is sold or closed, or a newer offer has replaced this one
 };
 BOOST_DESCRIBE_ENUM(phase, absent, pending_seller, pending_buyer, accepting, accepted, checking_out,
                     ordered, rejected, withdrawn, expired, superseded)
@@ -60,6 +68,11 @@ struct durations {
   milliseconds response_ms;     ///< how long a proposal can be accepted
   milliseconds reservation_ms;  ///< how long the accepted offer can be bought
 };
+/// A listing with the fee rules that hold for the offer's checkout. See `sale_line::fees`.
+struct item {
+  listing::quote listing;
+  std::optional<market::listing_fees> fees = {};
+};
 /// The facts that are fixed when the offer is made.
 struct subject {
   offer_id id;
@@ -67,8 +80,8 @@ struct subject {
   listing::quote listing;
   std::int64_t quantity;
   offer::durations durations;
-  /// The fee rules, which also hold for the offer's checkout. See `sale_line::fees`.
-  std::optional<market::listing_fees> fees = {};
+  std::optional<market::listing_fees> fees = {};  ///< of `listing`
+  std::vector<item> others = {};                  ///< the further listings of a bundle
 };
 struct proposal {
   role by;
@@ -76,7 +89,8 @@ struct proposal {
   instant at;
 };
 RESALEHUB_DESCRIBE(durations, response_ms, reservation_ms)
-RESALEHUB_DESCRIBE_GROUP(subject, id, buyer, listing, quantity, durations, fees)
+RESALEHUB_DESCRIBE(item, listing, fees)
+RESALEHUB_DESCRIBE_GROUP(subject, id, buyer, listing, quantity, durations, fees, others)
 RESALEHUB_DESCRIBE(proposal, by, amount, at)
 
 struct state {
@@ -84,14 +98,17 @@ struct state {
   offer::phase phase = phase::absent;
   std::vector<proposal> proposals;  ///< the last one counts
   instant expires_at;
-  std::uint32_t attempt = 0;  ///< round of the latest `hold` that was sent to the listing
+  std::uint32_t attempt = 0;  ///< round of the latest `hold` that was sent to the listings
   request_id waiting;         ///< in the phase `accepting`: the request whose reply is deferred
   std::optional<checkout_id> checkout;  ///< the checkout that holds or has bought the offer
   std::uint32_t checkout_round = 0;
   std::uint64_t version = 0;
+  /// In the phase `accepting`: the positions of the items that are reserved so far.
+  std::set<std::uint32_t> held_items = {};
+  static constexpr std::string_view packed_only_if_set[] = {"others", "held_items"};
 };
 RESALEHUB_DESCRIBE(state, subject, phase, proposals, expires_at, attempt, waiting, checkout,
-                   checkout_round, version)
+                   checkout_round, version, held_items)
 
 // -- commands of buyer and seller: the reply is the view ------------------------------------------
 
@@ -99,12 +116,13 @@ struct make {
   make_body body;
   listing::quote listing;
   offer::durations durations;
+  std::vector<listing::quote> others = {};  ///< makes it a bundle; needs `has_bundles`
 };
 struct counter {
   counter_body body;
 };
-/// The reply is deferred until the listing has answered. If it refuses to reserve the stock, the
-/// reply is its problem, and the offer is pending again.
+/// The reply is deferred until the listings have answered. If one refuses to reserve the stock, the
+/// reply is its problem with its `listing_id`, and the offer is pending again.
 struct accept {};
 struct reject {};
 struct withdraw {};
@@ -120,7 +138,7 @@ using listing::hold;
 using listing::release;
 using listing::supersede;
 
-RESALEHUB_DESCRIBE(make, body, listing, durations)
+RESALEHUB_DESCRIBE(make, body, listing, durations, others)
 RESALEHUB_DESCRIBE(counter, body)
 RESALEHUB_DESCRIBE(expire, at)
 
@@ -136,6 +154,9 @@ struct countered {
 struct accepting_started {
   request_id waiting;
 };
+struct item_held {  ///< Other items of the bundle are not reserved yet.
+  std::uint32_t position;
+};
 struct accepted {
   instant expires_at;
 };
@@ -150,11 +171,13 @@ struct ended {
   offer::phase phase;
   role by;
 };
-using event = std::variant<made, countered, accepting_started, accepted, returned_to_seller,
-                           returned_to_buyer, checkout_attached, checkout_detached, ended>;
+using event =
+    std::variant<made, countered, accepting_started, accepted, returned_to_seller,
+                 returned_to_buyer, checkout_attached, checkout_detached, ended, item_held>;
 RESALEHUB_DESCRIBE(made, subject, proposal)
 RESALEHUB_DESCRIBE(countered, proposal)
 RESALEHUB_DESCRIBE(accepting_started, waiting)
+RESALEHUB_DESCRIBE(item_held, position)
 RESALEHUB_DESCRIBE(accepted, expires_at)
 RESALEHUB_DESCRIBE(checkout_attached, checkout, round)
 RESALEHUB_DESCRIBE(ended, phase, by)
@@ -162,27 +185,36 @@ RESALEHUB_DESCRIBE(ended, phase, by)
 // -- queries --------------------------------------------------------------------------------------
 
 struct read {};  ///< Sent by the buyer or the seller.
-/// Sent by the buyer of an accepted offer. The reply is the `listing::quote` with the agreed price,
-/// in which the agreed quantity is available.
-struct read_quote {};
-struct read_fees {};  ///< Like `read_quote`, from data format 7 on.
+/// Sent by the buyer of an accepted offer. In each quote of the reply, the price is the agreed one
+/// and the agreed quantity is available.
+struct read_items {};
+struct read_quote {};  ///< Like `read_items`, for data format 6: the reply is the only quote.
 
-struct kept_fees {
-  std::optional<market::listing_fees> fees;
+struct agreed_items {
+  std::vector<item> items;
 };
-RESALEHUB_DESCRIBE(kept_fees, fees)
+RESALEHUB_DESCRIBE(agreed_items, items)
 
+/// For a bundle it names the first listing.
 struct summary {
   resalehub::listing_id listing_id;
   user_id buyer_id;
   user_id seller_id;
   std::string title;
-  money amount;  ///< the latest proposal, for one piece
+  money amount;  ///< the latest proposal, for one piece or for the whole bundle
   std::int64_t quantity;
   instant expires_at;
 };
 RESALEHUB_DESCRIBE_GROUP(summary, listing_id, buyer_id, seller_id, title, amount, quantity,
                          expires_at)
+
+struct bundle_item {
+  resalehub::listing_id listing_id;
+  std::string title;
+  money list_price;
+  money amount;  ///< its share of the latest proposal
+};
+RESALEHUB_DESCRIBE(bundle_item, listing_id, title, list_price, amount)
 
 struct view {
   offer_id id;
@@ -199,6 +231,7 @@ struct view {
   money buyer_price = {};  ///< `amount` with the buyer's fee
   /// For the seller: `amount` less the seller's fee. Empty for an offer from before data format 7.
   std::optional<money> seller_gets = {};
+  std::vector<bundle_item> bundle = {};  ///< empty if the offer is for one listing
 };
 struct offer_updated {  ///< Body of the live message "offer.updated".
   resalehub::offer_id offer_id;
@@ -210,11 +243,12 @@ struct event_data {  ///< The data of the public events.
   /// As in the view. Both are empty for an offer from before data format 7.
   std::optional<money> buyer_price = {};
   std::optional<money> seller_gets = {};
+  std::optional<std::int64_t> bundle_size = {};  ///< empty if the offer is for one listing
 };
 RESALEHUB_DESCRIBE(view, id, summary, buyer, seller, list_price, status, round, proposals,
-                   checkout_id, version, allowed_actions, buyer_price, seller_gets)
+                   checkout_id, version, allowed_actions, buyer_price, seller_gets, bundle)
 RESALEHUB_DESCRIBE(offer_updated, offer_id, status)
-RESALEHUB_DESCRIBE(event_data, summary, by, buyer_price, seller_gets)
+RESALEHUB_DESCRIBE(event_data, summary, by, buyer_price, seller_gets, bundle_size)
 
 inline void fill_later_members(view& shown) {
   if (shown.buyer_price == money{}) shown.buyer_price = shown.summary.amount;
@@ -225,6 +259,6 @@ RESALEHUB_PROTOCOL(
     command_list<client_reply<view, make, counter, accept, reject, withdraw>,
                  no_reply<expire, supersede, hold, release, convert, receive_answer, end_trade>>,
     query_list<client_reply<view, read>, internal_reply<listing::quote, read_quote>,
-               internal_reply<kept_fees, read_fees>>)
+               internal_reply<agreed_items, read_items>>)
 
 }  // namespace resalehub::offer

@@ -18,38 +18,43 @@ const shipping_option* find_option(const shipping_options& options, shipping_met
   return found != options.end() ? &*found : nullptr;
 }
 
-shipping_options combine_shipping_options(const std::vector<shipping_options>& of_listings,
-                                          const currency& in) {
-  using enum shipping_method;
-  shipping_options combined;
-  for (const auto method : {standard, express, pickup}) {
-    std::size_t offered = 0;
-    std::int64_t highest = 0;
-    for (const auto& options : of_listings) {
-      const auto* option = find_option(options, method);
-      if (option) highest = std::max(highest, option->price.value.amount);
-      if (option || (options.empty() && method == standard)) ++offered;
-    }
-    if (method == pickup ? offered > 0 : offered == of_listings.size())
-      combined.push_back({.method = method, .price = money{highest, in}});
-  }
-  return combined;
-}
-
 namespace {
 
 std::int64_t list_amount(const line_price& one) {
   return one.line.item.unit_price.amount * one.line.item.quantity;
 }
 
+/// Rounds down.
+std::int64_t percent_of(std::int64_t amount, std::int64_t percent) {
+  return amount / 100 * percent + amount % 100 * percent / 100;
+}
+
+/// Spreads each seller's discount for the number of items over that seller's lines.
+std::vector<bundle_discount_view> apply_bundle_discounts(std::vector<line_price>& lines,
+                                                         const currency& in) {
+  std::map<user_id, std::vector<line_price*>> by_seller;
+  for (auto& one : lines)
+    if (one.line.bundle_percent_off > 0) by_seller[one.line.item.seller_id].push_back(&one);
+  std::vector<bundle_discount_view> granted;
+  for (const auto& [seller, covered] : by_seller) {
+    std::vector<std::int64_t> weights;
+    std::int64_t listed = 0;
+    for (const auto* one : covered) listed += weights.emplace_back(list_amount(*one));
+    const auto percent = covered.front()->line.bundle_percent_off;
+    const money discount{percent_of(listed, percent), in};
+    const auto parts = ledger::split(discount.amount, weights);
+    for (std::size_t i = 0; i < covered.size(); ++i) covered[i]->seller_discount = parts[i];
+    granted.push_back({.seller_id = seller, .percent_off = percent, .amount = discount});
+  }
+  return granted;
+}
+
 /// Returns the discount on items that are `listed` at one amount, of which `left` is still to pay.
-/// A percentage is rounded down.
 std::int64_t discount_of(const coupon::create_body& rules, const money& listed, std::int64_t left) {
   if (const auto& minimum = rules.minimum_spend)
     if (minimum->value.currency != listed.currency || listed.amount < minimum->value.amount)
       return 0;
-  if (const auto& percent = rules.percent_off)
-    return left / 100 * percent->value + left % 100 * percent->value / 100;
+  if (const auto& percent = rules.percent_off) return percent_of(left, percent->value);
   const auto& fixed = rules.amount_off->value;
   return fixed.currency == listed.currency ? std::min(fixed.amount, left) : 0;
 }
@@ -70,11 +75,25 @@ money apply_coupon(const coupon::terms& terms, std::vector<line_price>& lines, c
   if (discount.amount == 0) return discount;
   const auto parts = ledger::split(discount.amount, weights);
   for (std::size_t i = 0; i < covered.size(); ++i)
-    (terms.seller_id ? covered[i]->seller_discount : covered[i]->marketplace_discount) = parts[i];
+    (terms.seller_id ? covered[i]->seller_discount : covered[i]->marketplace_discount) += parts[i];
   return discount;
 }
 
 }  // namespace
+
+void grant_bundle_discounts(std::vector<sale_line>& lines,
+                            const bundle_discount::by_seller& discounts) {
+  for (const auto& [seller, list] : discounts) {
+    std::int64_t pieces = 0;
+    for (const auto& line : lines)
+      if (line.item.seller_id == seller) pieces += line.item.quantity;
+    std::int64_t percent = 0;
+    for (const auto& tier : list.tiers)
+      if (pieces >= tier.items_min.value) percent = tier.percent_off.value;
+    for (auto& line : lines)
+      if (line.item.seller_id == seller) line.bundle_percent_off = percent;
+  }
+}
 
 purchase_price price_purchase(const std::vector<sale_line>& lines,
                               const std::vector<coupon::terms>& coupons,
@@ -89,6 +108,7 @@ purchase_price price_purchase(const std::vector<sale_line>& lines,
                                 .buyer_fee = zero}};
   std::vector<line_price> priced;
   for (const auto& line : lines) priced.push_back({.line = line});
+  out.bundle_discounts = apply_bundle_discounts(priced, in);
   for (const bool of_seller : {true, false})
     for (std::size_t i = 0; i < coupons.size(); ++i)
       if (coupons[i].seller_id.has_value() == of_seller)
@@ -110,10 +130,10 @@ purchase_price price_purchase(const std::vector<sale_line>& lines,
     order.total.amount += list_amount(one) + fee - discount;
     order.lines.push_back(std::move(one));
   }
-  for (const auto& [seller, options, method] : shipments) {
-    auto& order = out.orders.at(seller);
-    order.method = method;
-    order.shipping = find_option(options, method)->price.value;
+  for (const auto& one : shipments) {
+    auto& order = out.orders.at(one.seller_id);
+    order.method = one.method;
+    order.shipping = find_option(one.options, one.method)->price.value;
     order.total.amount += order.shipping.amount;
     totals.shipping.amount += order.shipping.amount;
   }

@@ -1,14 +1,16 @@
 #pragma once
-/// Prices a purchase and each of its orders. A seller's coupon applies first, to that seller's
-/// lines; the marketplace's coupon applies to what is left of all lines. Shipping and the
-/// buyer's fee are never discounted. Each discount is spread over its lines to the cent, so that a
-/// refund of a line is what was paid for it. All lines must have one currency. Pure functions, any
-/// thread.
+/// Prices a purchase and each of its orders. A seller's discount for the number of items applies
+/// first, and then that seller's coupon; the marketplace's coupon applies to what is left of all
+/// lines. Shipping and the buyer's fee are never discounted. Each discount is spread over its lines
+/// to the cent, so that a refund of a line is what was paid for it. All lines must have one
+/// currency. Pure functions, any thread.
 
 #include <vector>
 
 #include "actors/catalog/shipping.hpp"
-#include "actors/trade/coupon.hpp"
+#include "actors/ports/pickup_point.hpp"
+#include "actors/trade/bundle_discount.hpp"
+#include "actors/trade/coupons/coupon.hpp"
 #include "actors/trade/sale_line.hpp"
 
 namespace resalehub::pricing {
@@ -20,8 +22,12 @@ struct shipment {
   user_id seller_id;
   shipping_options options;
   shipping_method method;  ///< the buyer's choice among the options
+  /// Set if standard shipping gets a label of the market's carrier.
+  std::optional<sized_parcel> parcel = {};
+  std::optional<resalehub::pickup_point> pickup_point = {};  ///< only for a parcel with a label
+  static constexpr std::string_view packed_only_if_set[] = {"parcel", "pickup_point"};
 };
-RESALEHUB_DESCRIBE(shipment, seller_id, options, method)
+RESALEHUB_DESCRIBE(shipment, seller_id, options, method, parcel, pickup_point)
 
 struct line_price {
   sale_line line;
@@ -47,6 +53,12 @@ struct discount_view {
   std::string code;
   money amount;  ///< 0 if the coupon does not apply
 };
+struct bundle_discount_view {
+  user_id seller_id;
+  std::int64_t percent_off;
+  money amount;
+};
+RESALEHUB_DESCRIBE(bundle_discount_view, seller_id, percent_off, amount)
 RESALEHUB_DESCRIBE(totals_view, items, discount, shipping, total, buyer_fee)
 RESALEHUB_DESCRIBE(discount_view, code, amount)
 
@@ -58,13 +70,12 @@ struct purchase_price {
   std::map<user_id, order_price> orders;  ///< by seller
   std::vector<discount_view> coupons;     ///< in the order in which they were given
   totals_view totals;
+  std::vector<bundle_discount_view> bundle_discounts = {};
 };
 
-/// Returns the options for one shipment of several listings, standard shipping first. A carrier
-/// must be offered for all of them; pick-up for one is enough, because the buyer can take the
-/// others along. An option costs the highest of the listings' prices. The result is never empty.
-shipping_options combine_shipping_options(const std::vector<shipping_options>& of_listings,
-                                          const currency& in);
+/// Gives each line the discount that its seller grants for all of the seller's pieces in `lines`.
+void grant_bundle_discounts(std::vector<sale_line>& lines,
+                            const bundle_discount::by_seller& discounts);
 
 /// Returns null if the method is not among the options.
 const shipping_option* find_option(const shipping_options& options, shipping_method method);

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "actors/accounts/person.hpp"
+#include "actors/catalog/shipping.hpp"
 #include "actors/entity/ids.hpp"
 #include "actors/market/fee_formula.hpp"
 #include "base/described.hpp"
@@ -34,9 +35,14 @@ struct sale_line {
   std::optional<std::string> category = {};
   /// Empty: the seller pays `order::terms::commission_bp`, and the buyer no fee.
   std::optional<market::listing_fees> fees = {};
-  static constexpr std::string_view packed_only_if_set[] = {"category", "fees"};
+  /// The seller's discount for the number of items, in percent. A cart does not store it.
+  std::int64_t bundle_percent_off = 0;
+  std::optional<std::uint32_t> edition = {};    ///< see actors/catalog/edition.hpp; empty: 0
+  std::optional<delivery_terms> delivery = {};  ///< of the listing; only a checkout has it
+  static constexpr std::string_view packed_only_if_set[] = {
+      "category", "fees", "bundle_percent_off", "edition", "delivery"};
 };
-RESALEHUB_DESCRIBE(sale_line, number, item, category, fees)
+RESALEHUB_DESCRIBE(sale_line, number, item, category, fees, bundle_percent_off, edition, delivery)
 
 /// Returns the buyer's fee for one piece, in minor units.
 std::int64_t unit_buyer_fee(const sale_line& line);

@@ -1,14 +1,37 @@
 #include <algorithm>
 
 #include "actors/accounts/user.hpp"
+#include "actors/catalog/delivery_ways.hpp"
 #include "actors/market/active_settings.hpp"
+#include "actors/market/delivery_table.hpp"
 #include "actors/trade/cart.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
+#include "gateway/api/trade/bundle_discounts.hpp"
 #include "gateway/auth/guest_token.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
+namespace cart {
+
+struct seller_delivery {
+  user_id seller_id;
+  delivery_ways ways;
+};
+struct delivery_list {
+  std::vector<seller_delivery> data;
+};
+RESALEHUB_DESCRIBE(seller_delivery, seller_id, ways)
+RESALEHUB_DESCRIBE(delivery_list, data)
+
+}  // namespace cart
+
 namespace {
+
+pieces_by_seller count_pieces(const std::vector<sale_line>& lines) {
+  pieces_by_seller pieces;
+  for (const auto& line : lines) pieces[line.item.seller_id] += line.item.quantity;
+  return pieces;
+}
 
 problem unknown_line_problem() { return {code::not_found, "This cart has no such line."}; }
 
@@ -16,10 +39,12 @@ problem unknown_line_problem() { return {code::not_found, "This cart has no such
 handler_result read_priced_cart(request_context& context, cart_id id) {
   CO_TRY(contents, co_await context.send(context.request_to(id, cart::read_contents{})));
   CO_TRY(quotes, co_await fetch_quotes(context, contents.reply.lines));
+  const auto pieces = count_pieces(contents.reply.lines);
+  CO_TRY(discounts, co_await fetch_bundle_discounts(context, pieces));
   const auto settings = context.services().settings();
   const auto format = context.services().ports.entities.cluster_format();
   auto shown = cart::view_at_current_prices(std::move(contents.reply), quotes,
-                                            settings_for_sales(settings, format));
+                                            settings_for_sales(settings, format), discounts);
   co_return to_http_response(contents, to_document(std::move(shown)));
 }
 
@@ -55,6 +80,29 @@ handler_result read_cart(request_context& context) {
   co_return co_await read_priced_cart(context, id);
 }
 
+handler_result read_cart_delivery(request_context& context) {
+  CO_TRY(id, context.path_id<cart_id>());
+  const std::string country{context.query_parameters.text_value("country").value_or("")};
+  if (!country.empty() && !market::is_country_code(country))
+    co_return parameter_problem("country", "must be two capital letters, such as DE");
+  CO_TRY(contents, co_await context.call(id, cart::read_contents{}));
+  CO_TRY(quotes, co_await fetch_quotes(context, contents.lines));
+  std::map<user_id, std::vector<delivery_item>> by_seller;
+  for (std::size_t i = 0; i < quotes.size(); ++i)
+    if (const auto& quote = quotes[i])
+      by_seller[quote->seller_id].push_back({.options = quote->shipping_options,
+                                             .terms = quote->delivery,
+                                             .quantity = contents.lines[i].item.quantity});
+  const auto settings = context.services().settings();
+  cart::delivery_list list;
+  for (const auto& [seller, items] : by_seller)
+    list.data.push_back(
+        {.seller_id = seller,
+         .ways = find_delivery_ways(settings.get(), items,
+                                    contents.lines[0].item.unit_price.currency, country)});
+  co_return json_response(200, std::move(list));
+}
+
 handler_result add_item(request_context& context, const cart::add_item_body& body) {
   CO_TRY(id, context.path_id<cart_id>());
   CO_TRY(listing, parse_id<listing_id>(body.listing_id));
@@ -62,6 +110,9 @@ handler_result add_item(request_context& context, const cart::add_item_body& bod
                                          context.request_to(listing, listing::read_quote{}));
   auto& [contents, quote] = both;
   if (!contents) co_return std::move(contents).problem();
+  auto pieces = count_pieces(contents->lines);
+  if (quote) pieces[quote->seller_id] += body.quantity.value;
+  auto discounts = co_await fetch_bundle_discounts(context, pieces);
   std::erase_if(contents->lines,
                 [&](const sale_line& line) { return line.item.listing_id == listing; });
   auto others = co_await fetch_quotes(context, contents->lines);
@@ -69,6 +120,7 @@ handler_result add_item(request_context& context, const cart::add_item_body& bod
   // returns its first response.
   cart::add_item command{.listing = quote ? *quote : listing::quote{},
                          .quantity = body.quantity.value};
+  if (discounts) command.discounts = *std::move(discounts);
   for (std::size_t i = 0; others && i < others->size(); ++i)
     command.others.push_back({contents->lines[i].item.listing_id, std::move((*others)[i])});
   auto response = co_await context.send(context.request_to(id, command));
@@ -137,7 +189,7 @@ api_resource cart_routes() {
         "status": "open",
         "id": "1",
         "title": "City bicycle, 28 inches",
-        "problems": [], "saved_for_later": [], "coupons": [],
+        "problems": [], "saved_for_later": [], "coupons": [], "bundle_discounts": [],
         "guest_token": "gt_AAABnxQ2dXNyX1ZGNDE",
         "allowed_actions": ["add_item", "set_quantity", "accept_price", "remove_item"],
         "display_name": "Mara",
@@ -157,6 +209,16 @@ api_resource cart_routes() {
            .caller = access::signed_in_or_guest,
            .handler = read_cart,
            .responses = {json_response_spec<cart::view>()}},
+          {.at = {get, "/v1/carts/{id}/delivery"},
+           .summary = "Returns the ways of delivery and their prices for each seller in a cart.",
+           .description = "If `options` is empty and `is_arranged` is false, the seller's items "
+                          "cannot reach the country.",
+           .caller = access::signed_in_or_guest,
+           .parameters = {{.name = "country",
+                           .description = "The buyer's country, such as `DE`. Without it, each "
+                                          "sender's."}},
+           .handler = read_cart_delivery,
+           .responses = {json_response_spec<cart::delivery_list>()}},
           {.at = {post, "/v1/carts/{id}/items"},
            .summary = "Adds an item to a cart.",
            .description =

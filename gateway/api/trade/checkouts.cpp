@@ -3,6 +3,7 @@
 #include "actors/trade/offer.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/api/money/declines.hpp"
+#include "gateway/api/trade/bundle_discounts.hpp"
 #include "gateway/api/trade/coupons.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -46,13 +47,16 @@ task<result<checkout::start>> make_command_from_listing(const request_context& c
 }
 
 task<result<checkout::start>> make_command_from_offer(const request_context& context, offer_id id) {
-  CO_TRY(quote, co_await context.call(id, offer::read_quote{}));
   checkout::start out{.offer = id};
-  out.lines.push_back({.listing = quote, .quantity = quote.available});
-  if (has_market_settings(context.services().ports.entities.cluster_format())) {
-    CO_TRY(kept, co_await context.call(id, offer::read_fees{}));
-    out.offer_fees = kept.fees;
+  if (!has_bundles(context.services().ports.entities.cluster_format())) {
+    CO_TRY(quote, co_await context.call(id, offer::read_quote{}));
+    out.lines.push_back({.listing = quote, .quantity = quote.available});
+    co_return out;
   }
+  CO_TRY(agreed, co_await context.call(id, offer::read_items{}));
+  for (const auto& one : agreed.items)
+    out.lines.push_back(
+        {.listing = one.listing, .quantity = one.listing.available, .offer_fees = one.fees});
   co_return out;
 }
 
@@ -68,6 +72,10 @@ task<result<checkout::start>> make_command_from_source(const request_context& co
   }
   CO_TRY(id, parse_id<listing_id>(*body.listing_id));
   co_return co_await make_command_from_listing(context, id, body);
+}
+
+bool market_sells_labels(const request_context& context) {
+  return context.services().options.carrier != nullptr;
 }
 
 milliseconds reservation_duration(const request_context& context) {
@@ -95,6 +103,13 @@ task<result<checkout::start>> make_start_command(const request_context& context,
     CO_TRY_VOID(co_await check_recent_declines(context));
   CO_TRY(start, co_await make_command_from_source(context, body));
   start.terms = context.services().options.order_terms.in_format(format);
+  start.sells_labels = market_sells_labels(context);
+  if (!start.offer) {
+    pieces_by_seller pieces;
+    for (const auto& line : start.lines) pieces[line.listing.seller_id] += line.quantity;
+    CO_TRY(discounts, co_await fetch_bundle_discounts(context, pieces));
+    start.discounts = std::move(discounts);
+  }
   if (has_delivery) start.delivery = {.address = body.address, .shipments = body.shipments};
   for (std::size_t i = 0; body.coupon_codes && i < body.coupon_codes->size(); ++i) {
     CO_TRY(terms, co_await fetch_coupon(context, (*body.coupon_codes)[i].value));
@@ -119,6 +134,11 @@ handler_result start_checkout(request_context& context, const checkout::start_bo
   if (!made && !response && response.problem().code == code::validation_failed)
     co_return std::move(made).problem();
   co_return to_http_response(std::move(response));
+}
+
+handler_result update_checkout(request_context& context, const checkout::update_body& body) {
+  return context.relay_to_path(
+      checkout::update{.body = body, .sells_labels = market_sells_labels(context)});
 }
 
 template <class Command>
@@ -160,7 +180,7 @@ api_resource checkout_routes() {
         "title": "City bicycle, 28 inches",
         "display_name": "Mara",
         "is_payment_clearing": false, "decline_code": null, "dropped_payment_id": null,
-        "order_ids": [], "coupons": [], "requirements": [],
+        "order_ids": [], "coupons": [], "requirements": [], "bundle_discounts": [],
         "allowed_actions": ["reserve", "complete", "cancel", "update"],
         "cart_id": "crt_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
         "payment_method": "pm_card_visa"
@@ -184,25 +204,30 @@ api_resource checkout_routes() {
                         code::coupon_unavailable, code::reservation_expired, code::price_changed,
                         code::payment_declined, code::limit_exceeded, code::payment_action_required,
                         code::provider_error, code::checkout_completed, code::payment_refused,
-                        code::payment_pending, code::amount_too_small}},
+                        code::payment_pending, code::amount_too_small, code::delivery_unavailable}},
           list_route<checkout::view>({.at = {get, "/v1/checkouts"},
                                       .summary = "Lists your checkouts, newest first.",
                                       .handler = list_checkouts}),
           api::query<checkout::read>({.at = {get, "/v1/checkouts/{id}"},
                                       .summary = "Returns a checkout.",
                                       .description = "Only the buyer can see it."}),
-          api::command<checkout::update, checkout::update_body>(
-              {.at = {patch, "/v1/checkouts/{id}"},
-               .summary = "Sets the address and the shipping methods of a checkout.",
-               .description = "The items of one seller are one shipment. While `requirements` has "
-                              "`address`, the checkout cannot be paid.",
-               .problems = {code::reservation_expired, code::checkout_completed,
-                            code::invalid_transition, code::payment_pending},
-               .example_values = R"({
-                 "address": {"name": "Mara Example", "line1": "Harbour Street 5", "line2": null,
-                   "postal_code": "20095", "city": "Hamburg", "country": "DE", "phone": null,
-                   "region": null}
-               })"}),
+          {.at = {patch, "/v1/checkouts/{id}"},
+           .summary = "Sets the address and the shipping methods of a checkout.",
+           .description =
+               "The items of one seller are one shipment, whose options and prices follow the "
+               "country of the address. A shipment with a `parcel` can go to a `pickup_point`. A "
+               "seller without a shipment arranges the delivery with you. While `requirements` has "
+               "`address`, the checkout cannot be paid.",
+           .handler = with_body<update_checkout>,
+           .responses = {json_response_spec<checkout::view>()},
+           .problems = {code::reservation_expired, code::checkout_completed,
+                        code::invalid_transition, code::payment_pending,
+                        code::delivery_unavailable},
+           .example_values = R"({
+             "address": {"name": "Mara Example", "line1": "Harbour Street 5", "line2": null,
+               "postal_code": "20095", "city": "Hamburg", "country": "DE", "phone": null,
+               "region": null}
+           })"},
           {.at = {post, "/v1/checkouts/{id}/reserve"},
            .summary = "Reserves the items of a checkout.",
            .description =

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/trade/coupon.hpp"
+#include "actors/trade/coupons/coupon.hpp"
 #include "gateway/routing/request_context.hpp"
 
 namespace resalehub {

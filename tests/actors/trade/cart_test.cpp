@@ -238,7 +238,8 @@ TEST_CASE("the view of a cart contains its total") {
             R"("discount":{"amount":0,"currency":"USD"},"total":{"amount":0,"currency":"USD"},)"
             R"("buyer_fee":{"amount":0,"currency":"USD"}},"version":1,)"
             R"("allowed_actions":["add_item","set_quantity","accept_price","remove_item",)"
-            R"("save_for_later","move_to_cart","add_coupon","remove_coupon","merge"]})");
+            R"("save_for_later","move_to_cart","add_coupon","remove_coupon","merge"],)"
+            R"("bundle_discounts":[]})");
   const auto json = of_two().view_for(bob);
   CHECK(json.find(R"("lines":[{"id":"1","listing_id":")" + to_text(bike)) != std::string::npos);
   CHECK(json.find(R"("quantity":2,"unit_price":{"amount":1000,"currency":"EUR"},)"

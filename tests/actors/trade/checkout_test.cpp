@@ -169,7 +169,7 @@ TEST_CASE("only the buyer can see a checkout") {
                      R"("version":1,)"
                      R"("allowed_actions":["reserve","complete","cancel","update"],)"
                      R"("is_payment_clearing":false,"decline_code":null,)"
-                     R"("dropped_payment_id":null})"));
+                     R"("dropped_payment_id":null,"bundle_discounts":[]})"));
   CHECK(reserved_one().view_for(bob).find(
             R"("reservation_expires_at":"2026-01-01T12:15:00.000Z")") != std::string::npos);
   CHECK(completed_one().view_for(bob).find(R"("order_ids":[")" + to_text(nth<order_id>(1))) !=
@@ -341,8 +341,20 @@ TEST_CASE("the checkout of an offer has the offer's fee rules", "[fees]") {
   auto wanted = start_in_category("bikes");
   wanted.offer = nth<offer_id>(1);
   CHECK(in_market_with_fees().when(bob, wanted).state().purchase.total.amount == 2000);
-  wanted.offer_fees = {.buyer = market::fee_formula{.fixed = 7}};
+  wanted.lines[0].offer_fees = {.buyer = market::fee_formula{.fixed = 7}};
   CHECK(in_market_with_fees().when(bob, wanted).state().purchase.total.amount == 2014);
+}
+
+TEST_CASE("the checkout of a bundle reserves once, at its offer, and gets no discount",
+          "[bundles]") {
+  start wanted{.lines = {{of(bike, ann), 1}, {of(lamp, ann), 1}},
+               .discounts = {{ann, {{{2, 10}}}}}};
+  CHECK(absent().when(bob, wanted).state().purchase.total.amount == 1800);
+  wanted.offer = nth<offer_id>(1);
+  const auto d = absent().after(bob, wanted).when(bob, reserve{reservation_ms});
+  CHECK(d.state().purchase.total.amount == 2000);
+  CHECK(steps_of(d) == steps{hold_bike});
+  CHECK(d.effects<send>().at(0).to == *wanted.offer);
 }
 
 TEST_CASE("a checkout has only the commission before format 7 and before settings are saved",

@@ -1,5 +1,6 @@
 #include "actors/trade/offer.hpp"
 
+#include "actors/trade/offer_items.hpp"
 #include "tests/actors/market/fee_samples.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
@@ -38,7 +39,94 @@ bool releases_stock(const command_outcome<state, event>& d) {
   return sent.size() == 1 && sent[0].command == packed_as<listing::command>(release{1});
 }
 
+/// Three listings at 10.00 each.
+make bundle_for(std::int64_t amount) {
+  auto wanted = offer_of(cents(amount));
+  wanted.listing.category = "bikes";
+  wanted.others = {wanted.listing, wanted.listing};
+  wanted.others[0].listing_id = nth<listing_id>(2);
+  wanted.others[1].listing_id = nth<listing_id>(3);
+  return wanted;
+}
+receive_answer held_at(std::uint32_t position) { return {packed(hold_tag{1, position}), {}}; }
+given_offer accepting_bundle() {
+  return absent().after(bob, bundle_for(2000)).after(ann, accept{});
+}
+
+using positions = std::vector<int>;
+/// Returns the positions of the listings that get this command.
+template <class Command>
+positions receivers_of(const command_outcome<state, event>& d) {
+  positions found;
+  for (const auto& one : d.effects<send>())
+    for (std::uint8_t n = 1; n <= 3; ++n)
+      if (listing::command sent;
+          one.to == nth<listing_id>(n) && unpack(one.command, sent) && is_one_of<Command>(sent))
+        found.push_back(n - 1);
+  return found;
+}
+
 }  // namespace
+
+TEST_CASE("a bundle has different listings of one seller that all take offers", "[bundles]") {
+  const auto with_last = [](const std::function<void(listing::quote&)>& change) {
+    auto wanted = bundle_for(2000);
+    change(wanted.others.back());
+    return absent().when(bob, wanted);
+  };
+  with_last([](auto& one) { one.seller_id = nth<user_id>(3); }).refused(code::validation_failed);
+  with_last([](auto& one) { one.listing_id = bike.listing_id; }).refused(code::validation_failed);
+  with_last([](auto& one) { one.allows_offers = false; }).refused(code::forbidden);
+  with_last([](auto& one) { one.available = 0; }).refused(code::insufficient_stock);
+  with_last([](auto& one) {
+    one.unit_price.currency = *currency::from_text("USD");
+  }).refused(code::currency_mismatch);
+  auto apart = bundle_for(2000);
+  apart.listing.shipping_options = {{shipping_method::standard, cents(400)}};
+  apart.listing.delivery = delivery_terms{.countries = {"DE"}};
+  apart.others[0].delivery = delivery_terms{.countries = {"FR"}};
+  absent().when(bob, apart).refused(code::delivery_unavailable);
+  absent().when(bob, bundle_for(3001)).refused(code::validation_failed);
+  auto in_format_6 = absent().context_of(bob);
+  in_format_6.format = 6;
+  CHECK(!decide(state{}, bundle_for(3000), in_format_6));
+  CHECK(receivers_of<listing::add_offer>(absent().when(bob, bundle_for(3000))) ==
+        positions{0, 1, 2});
+}
+
+TEST_CASE("the sum of a bundle and its fees are spread to the cent", "[bundles]") {
+  const auto talk = absent().in_market(market::settings_with_fees()).after(bob, bundle_for(2000));
+  const auto shown = view_of(talk.state(), ann);
+  CHECK(shown.list_price == cents(3000));
+  CHECK(shown.bundle.at(1).amount == cents(667));
+  CHECK(shown.bundle.at(2).amount == cents(666));
+  CHECK(shown.buyer_price == cents(2000 + 3 * (67 + 50)));
+  CHECK(shown.seller_gets == cents(1900));
+}
+
+TEST_CASE("a bundle is accepted when all its items are reserved", "[bundles]") {
+  auto talk = accepting_bundle().after(self, held_at(2));
+  talk.when(self, held_at(2)).then();
+  talk.when(self, held_at(0)).then(item_held{0});
+  talk.after(self, held_at(0)).when(self, held_at(1)).then_a<accepted>();
+  talk.after(self, held_at(1));
+  CHECK(!talk.ask(bob, read_quote{}));
+  CHECK(receivers_of<release>(talk.when(bob, withdraw{})) == positions{0, 1, 2});
+  talk.after(purchase, hold_in(1));
+  CHECK(receivers_of<convert>(talk.when(purchase, convert{1})) == positions{0, 1, 2});
+}
+
+TEST_CASE("a bundle that lacks one item releases the others", "[bundles]") {
+  auto talk = accepting_bundle().after(self, held_at(0));
+  CHECK(receivers_of<release>(talk.when(nth<listing_id>(3), supersede{})) == positions{0});
+  auto refusal = held_at(1);
+  refusal.refused = problem{code::insufficient_stock, "no"};
+  const auto d = talk.when(self, refusal);
+  d.then(returned_to_seller{}).completes_deferred(nth_request(1), code::insufficient_stock);
+  CHECK(receivers_of<release>(d) == positions{0});
+  CHECK(receivers_of<release>(talk.after(self, refusal).when(self, held_at(2))) == positions{2});
+  CHECK(talk.after(ann, accept{}).state().held_items.empty());
+}
 
 TEST_CASE("an invalid offer is refused", "[offer]") {
   absent().when(ann, offer_of(cents(800))).refused(code::forbidden);
@@ -99,7 +187,8 @@ TEST_CASE("an offer keeps the fee rules from when it was made", "[offer][fees]")
   CHECK(for_seller.seller_gets == cents(855));
   CHECK(!view_of(talk.state(), bob).seller_gets);
   talk.after(bob, accept{}).after(self, held(1));
-  CHECK(unpack_trusted<kept_fees>(talk.ask(bob, read_fees{})->bytes).fees == market::bike_fees);
+  const auto kept = unpack_trusted<agreed_items>(talk.ask(bob, read_items{})->bytes);
+  CHECK(kept.items.at(0).fees == market::bike_fees);
   CHECK(view_of(pending().state(), bob).buyer_price == cents(800));
 }
 
@@ -140,10 +229,10 @@ TEST_CASE("an offer takes every transition and no other", "[offer]") {
 TEST_CASE("golden bytes of offer events decode", "[offer]") {
   const proposal first{role::buyer, cents(800), noon};
   check_golden<event>(
-      "offer",
-      {made{{self, bob, bike, 1, {48h, 24h}, market::bike_fees}, first}, countered{first},
-       accepting_started{nth_request(1)}, accepted{noon}, returned_to_seller{}, returned_to_buyer{},
-       checkout_attached{purchase, 1}, checkout_detached{}, ended{phase::rejected, role::seller}});
+      "offer", {made{{self, bob, bike, 1, {48h, 24h}, market::bike_fees}, first}, countered{first},
+                accepting_started{nth_request(1)}, accepted{noon}, returned_to_seller{},
+                returned_to_buyer{}, checkout_attached{purchase, 1}, checkout_detached{},
+                ended{phase::rejected, role::seller}, item_held{1}});
 }
 
 }  // namespace resalehub::offer

@@ -76,15 +76,16 @@ TEST_CASE("discounts never lose a cent or exceed their line", "[pricing]") {
   }
 }
 
-TEST_CASE("the items of one seller always have a common shipping option", "[pricing]") {
-  using enum shipping_method;
-  const shipping_options book{{express, cents(900)}, {standard, cents(200)}};
-  const shipping_options lamp{{standard, cents(500)}, {pickup, cents(0)}};
-  const shipping_options sofa{{pickup, cents(0)}};
-  CHECK((combine_shipping_options({book, lamp}, eur) == lamp));
-  CHECK((combine_shipping_options({book, sofa}, eur) == sofa));
-  CHECK((combine_shipping_options({book, {}}, eur) == shipping_options{book[1]}));
-  CHECK((combine_shipping_options({book, book}, eur) == shipping_options{book[1], book[0]}));
+TEST_CASE("a seller's discount counts that seller's pieces and precedes the coupon", "[bundles]") {
+  std::vector lines{line(ann, 333), line(ann, 1001, 2), line(eve, 999)};
+  const bundle_discount::tier_list tiers{{{2, 5}, {3, 10}, {4, 50}}};
+  grant_bundle_discounts(lines, {{ann, tiers}, {eve, tiers}});
+  const auto priced = price_purchase(lines, {{{.code = "ANN", .percent_off = 50}, ann}}, {}, eur);
+  CHECK((priced.bundle_discounts == std::vector<bundle_discount_view>{{ann, 10, cents(233)}}));
+  CHECK(priced.coupons.at(0).amount == cents(1051));
+  CHECK(priced.orders.at(ann).lines[0].seller_discount == 33 + 150);
+  CHECK(priced.orders.at(ann).lines[1].seller_discount == 200 + 901);
+  CHECK(priced.totals.total == cents(1051 + 999));
 }
 
 }  // namespace resalehub::pricing

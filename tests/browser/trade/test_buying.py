@@ -10,7 +10,10 @@ def test_a_guest_signs_up_and_buys_with_a_coupon_and_an_address(browse, market):
     listing = seller.sell()
     sam = browse(seller)
     sam.goto(f"/sell/{listing['id']}")
-    fill(sam, {"Standard shipping": "4.90", "Pick-up in person": "0"})
+    sam.get_by_role("radio", name="My own postage").click()
+    fill(sam, {"Standard shipping (EUR)": "4.90"})
+    sam.locator("label", has_text="All 250 countries").click()
+    sam.get_by_role("checkbox", name="Buyers can also pick it up").check()
     button(sam, "Save").click()
     expect(sam.get_by_text("Saved")).to_be_visible()
     sam.goto("/sell/coupons")
@@ -35,7 +38,6 @@ def test_a_guest_signs_up_and_buys_with_a_coupon_and_an_address(browse, market):
     page.get_by_role("radio", name="Pick-up in person").click()
     expect(button(page, "Pay €40.50")).to_be_enabled()
     page.get_by_role("radio", name="Standard shipping").click()
-    button(page, "Add an address").click()
     fill(page, {"Name on the parcel": "Gus", "Street and number": "Quay 5", "Postal code": "24103",
                 "City": "Kiel"})
     page.get_by_role("button", name="Country").click()
@@ -61,7 +63,7 @@ def test_a_countered_offer_is_bought_although_the_seller_goes_on_vacation(browse
     sam.goto("/sell/vacation")
     button(sam, "Start vacation").click()
     expect(button(sam, "End vacation")).to_be_visible()
-    button(ada, "Check out").click()
+    button(ada, "Yours for €38.00: pay now").click()
     button(ada, "Pay €38.00").click()
     expect(heading(ada, "It is yours")).to_be_visible()
     assert seller.get_listing(listing)["status"] == "paused"

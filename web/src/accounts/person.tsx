@@ -5,6 +5,7 @@ import { useParams } from 'react-router-dom';
 import { listingsQuery, personQuery, useFirstCursor, useMe } from '../api/queries';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
+import { BundleLink } from '../trade/bundle_link';
 import { Avatar } from '../ui/avatar';
 import { ListingCard } from '../ui/listing';
 import { BlockButton, ReportButton } from '../ui/moderation';
@@ -62,11 +63,14 @@ export default function Person() {
                 data.length === 0 ? (
                   <p className="quiet">{t.person.sellsNothing({ name: display_name })}</p>
                 ) : (
-                  <ul className="cards">
-                    {data.map((listing) => (
-                      <ListingCard key={listing.id} listing={{ ...listing, seller: undefined }} />
-                    ))}
-                  </ul>
+                  <>
+                    {me?.id !== id && data.filter((one) => !one.classified).length > 1 && <BundleLink seller={id} />}
+                    <ul className="cards">
+                      {data.map((listing) => (
+                        <ListingCard key={listing.id} listing={{ ...listing, seller: undefined }} />
+                      ))}
+                    </ul>
+                  </>
                 )
               }
             </Load>

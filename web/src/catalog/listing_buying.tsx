@@ -1,56 +1,47 @@
 /** What a visitor can do on the page of a listing: buy, make an offer, or write to the seller. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link, useLocation, useNavigate } from 'react-router-dom';
+import { Link, useNavigate } from 'react-router-dom';
 
 import { openCart } from '../api/cart';
 import { api, bodyOf, keyed, Problem } from '../api/client';
 import { reload, showCart, useMe } from '../api/queries';
 import type { Listing } from '../api/types';
 import { useTexts } from '../texts/language';
+import { BundleLink } from '../trade/bundle_link';
 import { BuyAtOnce, type Choices, useChoices } from '../trade/buy_at_once';
+import { conversationAbout, conversationAfterOffer } from '../trade/conversation';
+import { OfferDetails } from '../trade/offer_card';
+import { isAgreed, useOpenOffer } from '../trade/offer_query';
 import { useAction } from '../ui/action';
+import { useAfterSignIn } from '../ui/after_sign_in';
 import { Button } from '../ui/button';
 import { OfferForm } from '../ui/forms/offer_form';
 import { Stepper } from '../ui/forms/stepper';
+import { Icon } from '../ui/icons';
 import { notify } from '../ui/notices';
 import { ProblemNote, problemText } from '../ui/problem';
 
 function useAskSeller({ id }: Listing) {
   const navigate = useNavigate();
-  return useAction(async () => {
-    const room = await bodyOf(api.POST('/v1/rooms', { params: { header: keyed }, body: { listing_id: id } }));
-    navigate(`/messages/${room.id}`);
-  });
-}
-
-function SignInLink({ text }: { text: string }) {
-  return (
-    <Link className="button primary" to={`/sign-in?next=${encodeURIComponent(useLocation().pathname)}`}>
-      {text}
-    </Link>
-  );
+  const ask = useAction(async () => navigate(await conversationAbout(id)));
+  return { ...ask, run: useAfterSignIn(`ask ${id}`, () => ask.run()) };
 }
 
 /** A classified ad has no checkout. */
 export function Contact({ listing }: { listing: Listing }) {
   const t = useTexts().classified;
-  const me = useMe();
   const ask = useAskSeller(listing);
   return (
     <>
       <div className="buttons buying">
-        {me ? (
-          <Button
-            kind={listing.status === 'published' ? 'primary' : 'secondary'}
-            onPress={() => ask.run()}
-            isPending={ask.isPending}
-          >
-            {t.contact}
-          </Button>
-        ) : (
-          <SignInLink text={t.signInToContact} />
-        )}
+        <Button
+          kind={listing.status === 'published' ? 'primary' : 'secondary'}
+          onPress={() => ask.run()}
+          isPending={ask.isPending}
+        >
+          {t.contact}
+        </Button>
       </div>
       <ProblemNote error={ask.error} />
       <p className="quiet">{t.note}</p>
@@ -84,8 +75,9 @@ export function Buying({ listing }: { listing: Listing }) {
       }
       // During an upgrade, the cluster cannot start and pay in one request yet.
       if (paid && error.code === 'invalid_transition') return start();
-      // A change of the fees sends no live message, so the page may still show the old price.
-      if (error.code === 'price_changed') await reload('listing', listing.id);
+      // A change of fees, postage or discounts sends no live message, so the page may still show the old price.
+      if (error.code === 'price_changed')
+        await Promise.all([reload('listing', listing.id), reload('listing delivery'), reload('bundle discounts')]);
       throw error;
     }
   }
@@ -100,6 +92,10 @@ export function Buying({ listing }: { listing: Listing }) {
     notify(t.listing.added, { to: '/cart', text: t.listing.toCart });
   });
   const ask = useAskSeller(listing);
+  const checkOut = useAfterSignIn(`buy ${listing.id}`, () => buy.run(undefined));
+  const startOffer = useAfterSignIn(`offer ${listing.id}`, () => setOffering(true));
+  const offer = useOpenOffer(listing);
+  const isYours = !!offer && isAgreed(offer);
 
   const isOnSale = listing.status === 'published' && listing.available > 0;
   const checkouts = useQuery({
@@ -111,26 +107,17 @@ export function Buying({ listing }: { listing: Listing }) {
   const own = checkouts?.find(
     ({ status, lines }) => status === 'reserved' && lines.some((line) => line.listing_id === listing.id),
   );
-  const cartButton = (
-    <Button onPress={() => addToCart.run()} isPending={addToCart.isPending}>
-      {t.listing.addToCart}
-    </Button>
-  );
-  if (!me) {
-    return (
-      <div className="buttons">
-        <SignInLink text={isOnSale ? t.listing.signInToBuy : t.listing.signInToAsk} />
-        {isOnSale && cartButton}
-        <ProblemNote error={addToCart.error} />
-      </div>
-    );
-  }
   return (
     <>
+      {offer && (
+        <section className="own-offer" aria-label={t.offers.yours}>
+          <OfferDetails offer={offer} isBrief />
+        </section>
+      )}
       {isOnSale && listing.available > 1 && (
         <Stepper label={t.listing.quantity} value={quantity} max={listing.available} onChange={setQuantity} />
       )}
-      {choices && (isOnSale || buy.isPending) && (
+      {choices && !isYours && (isOnSale || buy.isPending) && (
         <BuyAtOnce
           choices={choices}
           isPending={buy.isPending}
@@ -139,21 +126,23 @@ export function Buying({ listing }: { listing: Listing }) {
         />
       )}
       <div className="buttons buying">
-        {own && !isOnSale && (
+        {own && !isOnSale && !isYours && (
           <Link className="button primary" to={`/checkouts/${own.id}`}>
             {t.listing.continue}
           </Link>
         )}
         {isOnSale && (
           <>
-            {!choices && (
-              <Button kind="primary" onPress={() => buy.run(undefined)} isPending={buy.isPending}>
+            {(!choices || isYours) && (
+              <Button kind={isYours ? 'secondary' : 'primary'} onPress={() => checkOut()} isPending={buy.isPending}>
                 {t.listing.buy}
               </Button>
             )}
-            {cartButton}
+            <Button onPress={() => addToCart.run()} isPending={addToCart.isPending}>
+              {t.listing.addToCart}
+            </Button>
             {listing.allow_offers !== false && listing.price.amount > 0 && (
-              <Button onPress={() => setOffering(true)}>{t.offers.make}</Button>
+              <Button onPress={() => startOffer()}>{t.offers.make}</Button>
             )}
           </>
         )}
@@ -166,15 +155,28 @@ export function Buying({ listing }: { listing: Listing }) {
           role="buyer"
           category={listing.category}
           listPrice={listing.price}
+          draft={`offer ${listing.id}`}
           onSend={async (amount) => {
             const params = { path: { id: listing.id }, header: keyed };
-            await bodyOf(api.POST('/v1/listings/{id}/offers', { params, body: { amount, quantity } }));
-            navigate('/offers');
+            const made = await bodyOf(api.POST('/v1/listings/{id}/offers', { params, body: { amount, quantity } }));
+            navigate(await conversationAfterOffer(made));
           }}
           onCancel={() => setOffering(false)}
         />
       )}
       <ProblemNote error={buy.error ?? addToCart.error ?? ask.error} />
+      {(isOnSale || isYours) && (
+        <div className="buying-notes">
+          {isOnSale && <BundleLink seller={listing.seller_id} listing={listing.id} />}
+          <p className="buying-note">
+            <Icon name="shield" />
+            <span>
+              <strong>{t.protection.title}</strong>
+              <span className="quiet">{t.protection.text}</span>
+            </span>
+          </p>
+        </div>
+      )}
     </>
   );
 }

@@ -1,15 +1,17 @@
 /** A purchase in one request, from the page of a listing, if the buyer has nothing left to choose. */
 import './buy_at_once.css';
 
-import { useQuery } from '@tanstack/react-query';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
 
-import { api, bodyOf } from '../api/client';
 import { useMe } from '../api/queries';
 import type { Listing } from '../api/types';
+import { deliveryQuery } from '../catalog/listing_delivery';
 import { offeredCountries } from '../market/countries';
+import { addressesQuery } from '../market/home_country';
 import { formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
+import { discountsQuery, percentFor, percentOf } from './bundle_link';
 import { lastMethod } from './last_method';
 
 export type Choices = NonNullable<ReturnType<typeof useChoices>>;
@@ -17,22 +19,28 @@ export type Choices = NonNullable<ReturnType<typeof useChoices>>;
 /** Returns nothing if the payment method, the delivery or the address has to be asked for. */
 export function useChoices(listing: Listing, quantity: number) {
   const me = useMe();
-  const [shipping, otherShipping] = listing.shipping_options ?? [];
-  const { amount, currency } = listing.buyer_price;
-  const total = { amount: amount * quantity + (shipping?.price.amount ?? 0), currency };
-  const method = me && total.amount > 0 ? lastMethod(me.id) : undefined;
-  const isPossible = !!me && !otherShipping && (total.amount === 0 || !!method);
-  const hasParcel = shipping?.method !== 'pickup';
-  // Like `addressesQuery`, whose module would bring the address form to this page.
-  const { data: saved } = useQuery({
-    queryKey: ['addresses'],
-    queryFn: async () => (await bodyOf(api.GET('/v1/me/addresses'))).data,
-    enabled: isPossible && hasParcel,
+  const known = me ? lastMethod(me.id) : undefined;
+  const isPossible = !!me && (!!known || listing.buyer_price.amount === 0);
+  const tiers = useQuery(discountsQuery(listing.seller_id)).data;
+  const saved = useQuery({ ...addressesQuery, enabled: isPossible }).data;
+  const addresses = saved?.filter(({ country }) => offeredCountries().includes(country));
+  const { data: ways } = useQuery({
+    ...deliveryQuery(listing, addresses?.[0]?.country, quantity),
+    enabled: isPossible && !!addresses,
+    placeholderData: keepPreviousData,
   });
-  const addresses = hasParcel ? saved?.filter(({ country }) => offeredCountries().includes(country)) : [];
-  if (!isPossible || !addresses || addresses.length > 1) return undefined;
-  const address = addresses[0] && { ...addresses[0], id: undefined }; // a checkout's address has no id
-  return shipping && hasParcel && !address ? undefined : { total, method, shipping, address };
+  if (!isPossible || !addresses || !ways || !tiers || (!ways.is_arranged && ways.options.length !== 1))
+    return undefined;
+  const [shipping] = ways.options;
+  const hasParcel = !!shipping && shipping.method !== 'pickup';
+  if (hasParcel && addresses.length !== 1) return undefined;
+  const address = hasParcel ? { ...addresses[0]!, id: undefined } : undefined; // a checkout's address has no id
+  const { amount, currency } = listing.buyer_price;
+  const percent = percentFor(tiers, quantity);
+  const discount = { amount: percentOf(listing.price.amount * quantity, percent), currency };
+  const total = { amount: amount * quantity - discount.amount + (shipping?.price.amount ?? 0), currency };
+  const method = total.amount > 0 ? known : undefined;
+  return total.amount > 0 && !method ? undefined : { total, method, shipping, address, percent, discount };
 }
 
 interface BuyAtOnceProps {
@@ -45,9 +53,12 @@ interface BuyAtOnceProps {
 
 export function BuyAtOnce({ choices, isPending, onBuy, onCheckOut }: BuyAtOnceProps) {
   const t = useTexts();
-  const { total, method, shipping, address } = choices;
+  const { total, method, shipping, address, percent, discount } = choices;
   const rows = [
-    shipping && [t.shipping.methods[shipping.method], formatMoney(shipping.price)],
+    percent > 0 && [t.bundles.discount({ percent }), `−${formatMoney(discount)}`],
+    shipping
+      ? [t.shipping.methods[shipping.method], formatMoney(shipping.price)]
+      : [t.shipping.title, t.shipping.toArrange],
     address && [t.shipping.sendTo, `${address.name}, ${address.line1}, ${address.city}`],
     method && [t.checkout.payWith, t.checkout.methods[method].name],
     [t.cart.total, formatMoney(total)],

@@ -15,6 +15,7 @@ import { LinePicture } from '../ui/line_picture';
 import { Load, Message, Page } from '../ui/page';
 import { ProblemNote, saleRefusalText } from '../ui/problem';
 import { Stepper } from '../ui/forms/stepper';
+import { NextDiscount, SellerDelivery, useCartDelivery } from './cart_delivery';
 import { Totals } from './totals';
 
 export default function CartPage() {
@@ -58,6 +59,7 @@ function FilledCart({ cart }: { cart: Cart }) {
   const me = useMe();
   const navigate = useNavigate();
   const sellers = [...new Map(cart.lines.map((line) => [line.seller_id, line.seller])).entries()];
+  const delivery = useCartDelivery(cart);
   const checkOut = useAction(async () => {
     if (!me) return navigate('/sign-in?next=/cart');
     const checkout = await bodyOf(api.POST('/v1/checkouts', { params: { header: keyed }, body: { cart_id: cart.id } }));
@@ -66,24 +68,28 @@ function FilledCart({ cart }: { cart: Cart }) {
   return (
     <div className="two-columns">
       <div>
-        {sellers.map(([id, seller]) => (
-          <section key={id} className="cart-seller" aria-label={t.cart.from({ name: seller.display_name })}>
-            <h2>
-              <Link to={`/people/${id}`}>{seller.display_name}</Link>
-            </h2>
-            <ul className="lines">
-              {cart.lines
-                .filter((line) => line.seller_id === id)
-                .map((line) => (
+        {sellers.map(([id, { display_name: name }]) => {
+          const lines = cart.lines.filter((line) => line.seller_id === id);
+          const ways = delivery?.find(({ seller_id }) => seller_id === id)?.ways;
+          return (
+            <section key={id} className="cart-seller" aria-label={t.cart.from({ name })}>
+              <h2>
+                <Link to={`/people/${id}`}>{name}</Link>
+              </h2>
+              <ul className="lines">
+                {lines.map((line) => (
                   <Line key={line.id} cart={cart} line={line} />
                 ))}
-            </ul>
-          </section>
-        ))}
+              </ul>
+              {ways && <SellerDelivery ways={ways} name={name} />}
+              <NextDiscount seller={id} lines={lines} />
+            </section>
+          );
+        })}
       </div>
       <aside className="summary">
-        <Totals totals={cart.totals} coupons={cart.coupons} />
-        <p className="quiet">{t.cart.shippingLater}</p>
+        <Totals totals={cart.totals} coupons={cart.coupons} bundles={cart.bundle_discounts} />
+        {delivery?.some(({ ways }) => !ways.is_arranged) && <p className="quiet">{t.cart.shippingLater}</p>}
         {cart.problems.length > 0 && <p className="quiet">{t.cart.solveFirst({ count: cart.problems.length })}</p>}
         <Button
           kind="primary"

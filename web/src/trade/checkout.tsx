@@ -296,7 +296,7 @@ function Bought({ checkout }: { checkout: Checkout }) {
         isHeading
       >
         {first && (
-          <Link className="button primary" to={others.length ? '/orders' : `/orders/${first}`}>
+          <Link className="button primary" to={others.length ? '/orders?role=buyer' : `/orders/${first}`}>
             {t.checkout.toOrders({ count: checkout.order_ids.length })}
           </Link>
         )}
@@ -428,6 +428,7 @@ function Summary({ checkout }: { checkout: Checkout }) {
       <Totals
         totals={checkout.totals}
         coupons={checkout.coupons}
+        bundles={checkout.bundle_discounts}
         shipping={checkout.shipments.length > 0 ? checkout.totals.shipping : undefined}
       />
     </aside>

@@ -4,14 +4,16 @@ import { useEffect, useState } from 'react';
 import { Label } from 'react-aria-components/Label';
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
 
-import { api, bodyOf } from '../api/client';
+import { api, bodyOf, Problem } from '../api/client';
 import type { Address, Checkout, CheckoutUpdate } from '../api/types';
 import { addressInOneLine } from '../market/address_format';
 import { offeredCountries } from '../market/countries';
-import { formatMoney } from '../texts/format';
+import { PickupPointPicker } from '../shipping/pickup_point_picker';
+import { countryName, formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { addressesQuery, AddressForm } from '../ui/forms/address_form';
 import { Button } from '../ui/button';
+import { Icon } from '../ui/icons';
 import { Load, Loading } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 
@@ -20,29 +22,34 @@ export const shippingMutation = { mutationKey: ['shipping'] };
 
 export function Shipping({ checkout, onChange }: { checkout: Checkout; onChange: (next: Checkout) => void }) {
   const t = useTexts();
-  const { mutate, isPending, error } = useMutation({
+  const { mutate, mutateAsync, isPending, error } = useMutation({
     ...shippingMutation,
     scope: { id: checkout.id }, // one change after the other
     mutationFn: async (body: CheckoutUpdate) =>
       onChange(await bodyOf(api.PATCH('/v1/checkouts/{id}', { params: { path: { id: checkout.id } }, body }))),
   });
-  const hasParcel = checkout.lines.some(
-    (line) => checkout.shipments.find((one) => one.seller_id === line.seller_id)?.method !== 'pickup',
-  );
+  const { shipments, address } = checkout;
+  const names = new Map(checkout.lines.map(({ seller }) => [seller.id, seller.display_name]));
+  const nameOf = (seller: unknown) => names.get(String(seller)) ?? '';
+  const arranging = [...names.keys()].filter((id) => !shipments.some(({ seller_id }) => seller_id === id));
+  const labelled = shipments.filter(({ parcel, method }) => parcel && method === 'standard');
+  const unserved = error instanceof Problem && error.code === 'delivery_unavailable' ? error.meta : undefined;
   return (
     <>
-      {checkout.shipments.map(({ seller_id, options, method }) => (
+      {arranging.map((id) => (
+        <p key={id} className="arranged">
+          <Icon name="messages" />
+          {t.shipping.arrangeWith({ name: nameOf(id) })}
+        </p>
+      ))}
+      {shipments.map(({ seller_id, options, method }) => (
         <RadioGroup
           key={seller_id}
           className="methods"
           value={method}
           onChange={(chosen) => mutate({ shipments: [{ seller_id, method: chosen as typeof method }] })}
         >
-          <Label>
-            {t.shipping.from({
-              name: checkout.lines.find((line) => line.seller_id === seller_id)!.seller.display_name,
-            })}
-          </Label>
+          <Label>{t.shipping.from({ name: nameOf(seller_id) })}</Label>
           {options.map((option) => (
             <Radio key={option.method} value={option.method}>
               <strong>{t.shipping.methods[option.method]}</strong>
@@ -54,8 +61,30 @@ export function Shipping({ checkout, onChange }: { checkout: Checkout; onChange:
           ))}
         </RadioGroup>
       ))}
-      {hasParcel && <AddressChoice checkout={checkout} update={mutate} />}
-      {!isPending && <ProblemNote error={error} />}
+      {shipments.some(({ method }) => method !== 'pickup') && <AddressChoice checkout={checkout} update={mutate} />}
+      {!isPending && (
+        <ProblemNote error={error}>
+          {unserved && (
+            <>
+              <p>
+                {t.shipping.notTo({ name: nameOf(unserved.seller_id), country: countryName(String(unserved.country)) })}
+              </p>
+              <p>{t.shipping.otherAddress}</p>
+            </>
+          )}
+        </ProblemNote>
+      )}
+      {address &&
+        labelled.map(({ seller_id, pickup_point }) => (
+          <div key={seller_id} className="destination">
+            {labelled.length > 1 && <strong>{t.cart.from({ name: nameOf(seller_id) })}</strong>}
+            <PickupPointPicker
+              address={address}
+              value={pickup_point ?? undefined}
+              onChange={(point) => mutateAsync({ shipments: [{ seller_id, method: 'standard', pickup_point: point }] })}
+            />
+          </div>
+        ))}
     </>
   );
 }
@@ -67,7 +96,8 @@ const inOfferedCountries = (all: Address[]) => all.filter(({ country }) => offer
 function AddressChoice({ checkout, update }: { checkout: Checkout; update: (body: CheckoutUpdate) => void }) {
   const t = useTexts();
   const query = useQuery({ ...addressesQuery, select: inOfferedCountries });
-  const [isAdding, setAdding] = useState(false);
+  const [wantsToAdd, setAdding] = useState<boolean>();
+  const isAdding = wantsToAdd ?? (query.data?.length === 0 && !checkout.address);
   const suggested = checkout.address ? undefined : query.data?.[0];
   useEffect(() => {
     if (suggested) update({ address: withoutId(suggested) });

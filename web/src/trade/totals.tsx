@@ -5,14 +5,16 @@ import { useTexts } from '../texts/language';
 interface TotalsProps {
   totals: Cart['totals'];
   coupons: Cart['coupons'];
+  bundles: Cart['bundle_discounts'];
   shipping?: Money;
 }
 
 /** Shows the total of a cart or checkout, with the buyer's fee, discounts and shipping. */
-export function Totals({ totals, coupons, shipping }: TotalsProps) {
+export function Totals({ totals, coupons, bundles, shipping }: TotalsProps) {
   const t = useTexts();
   const hasFee = totals.buyer_fee.amount > 0;
-  const changes = coupons
+  const ofBundles = bundles.map((one) => ({ code: t.bundles.discount({ percent: one.percent_off }), ...one }));
+  const changes = [...ofBundles, ...coupons]
     .filter(({ amount }) => amount.amount > 0)
     .map(({ code, amount }) => [code, `−${formatMoney(amount)}`]);
   if (shipping) changes.push([t.shipping.title, formatMoney(shipping)]);
@@ -20,8 +22,8 @@ export function Totals({ totals, coupons, shipping }: TotalsProps) {
     <>
       <dl className="totals" aria-live="polite">
         {(changes.length > 0 || hasFee) && <ItemsWithFee name={t.cart.items} totals={totals} />}
-        {changes.map(([name, amount]) => (
-          <div key={name}>
+        {changes.map(([name, amount], index) => (
+          <div key={index}>
             <dt>{name}</dt>
             <dd>{amount}</dd>
           </div>

@@ -128,7 +128,7 @@ TEST_CASE_METHOD(shop, "coupons and one shipment per seller make up the orders",
   CHECK(pay(berta, checkout)["errors"][0]["pointer"] == "/address");
   const json address{{"name", "B"},
                      {"line1", "Quay 5"},
-                     {"postal_code", "1"},
+                     {"postal_code", "24103"},
                      {"city", "Kiel"},
                      {"country", "DE"}};
   CHECK(patch(berta, checkout, {{"address", address}})["totals"]["total"] == cents(5700));
@@ -240,6 +240,53 @@ TEST_CASE_METHOD(shop, "an accepted offer keeps its price and its stock for a da
     CHECK(pay(berta, checkout)["code"] == "reservation_expired");
     CHECK(post(anna, rival + "/accept")["status"] == "accepted");
   }
+}
+
+TEST_CASE_METHOD(shop, "a bundle is reserved whole or not at all, and bought", "[bundles]") {
+  const auto propose = [&](const json& ids) {
+    return post(berta, "/v1/offers", {{"listing_ids", ids}, {"amount", cents(3000)}});
+  };
+  CHECK(propose(json::array({bike["id"]}))["errors"][0]["pointer"] == "/listing_ids");
+  CHECK(propose(json::array({bike["id"], "nope"}))["code"] == "not_found");
+  const auto made = propose(json::array({lamps["id"], bike["id"]}));
+  const auto offer = at("offers", made);
+  const auto count_for = [&](const json& listing) {
+    return get(berta, "/v1/offers?listing_id=" + listing["id"].get<std::string>())["data"].size();
+  };
+  CHECK(count_for(bike) == 1);
+  CHECK(count_for(sell(anna, 100, 1)) == 0);
+
+  const auto rival = check_out(carl, {{"listing_id", bike["id"]}, {"quantity", 1}});
+  post(carl, rival + "/reserve");
+  CHECK(post(anna, offer + "/accept")["meta"]["listing_id"] == bike["id"]);
+  CHECK(get(carl, at("listings", lamps))["available"] == 9);
+  call("DELETE", rival, {.token = carl.token});
+  post(anna, offer + "/counter", {{"amount", cents(4001)}});
+  CHECK(post(berta, offer + "/accept")["status"] == "accepted");
+  auto paid = pay(berta, check_out(berta, {{"offer_id", made["id"]}}));
+  CHECK(paid["lines"][0]["unit_price"] == cents(800));
+  CHECK(paid["lines"][1]["unit_price"] == cents(3201));
+  CHECK(get(carl, at("listings", lamps))["available"] == 8);
+  CHECK(get(carl, at("listings", bike))["status"] == "sold_out");
+}
+
+TEST_CASE_METHOD(shop, "a seller's discount applies in the cart and the checkout", "[bundles]") {
+  const auto tiers = json::parse(R"({"tiers": [{"items_min": 3, "percent_off": 10}]})");
+  const auto set_by = [&](const account& who) {
+    return call("PUT", "/v1/me/seller/bundle-discounts", {.token = who.token, .body = tiers}).body;
+  };
+  CHECK(set_by(berta)["code"] == "seller_not_ready");
+  CHECK(set_by(anna) == tiers);
+  CHECK(call("GET", "/v1/users/" + anna.id + "/bundle-discounts").body == tiers);
+  CHECK(add(berta, lamps, 2)["bundle_discounts"].empty());
+  CHECK(add(berta, bike)["bundle_discounts"][0]["amount"] == cents(600));
+  auto cart = get(berta, cart_of(berta));
+  CHECK(cart["totals"]["total"] == cents(5400));
+  CHECK(get(berta, cart_of(berta) + "/delivery?country=DE")["data"][0]["ways"]["is_arranged"] ==
+        true);
+  CHECK(get(berta, cart_of(berta) + "/delivery?country=x")["status"] >= 400);
+  CHECK(pay(berta, check_out(berta, {{"cart_id", cart["id"]}}))["totals"]["total"] == cents(5400));
+  CHECK(get(berta, "/v1/orders")["data"][0]["lines"][1]["paid"] == cents(3600));
 }
 
 TEST_CASE_METHOD(shop, "a vacation pauses listings and resumes those that it paused", "[buying]") {

@@ -1,4 +1,4 @@
-#include "actors/trade/coupon_counter.hpp"
+#include "actors/trade/coupons/coupon_counter.hpp"
 
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/typed_entity.hpp"

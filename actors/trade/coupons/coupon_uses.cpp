@@ -1,4 +1,4 @@
-#include "actors/trade/coupon_uses.hpp"
+#include "actors/trade/coupons/coupon_uses.hpp"
 
 #include <algorithm>
 

@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "actors/trade/coupon_counter.hpp"
+#include "actors/trade/coupons/coupon_counter.hpp"
 
 namespace resalehub::coupon {
 

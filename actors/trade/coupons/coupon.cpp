@@ -1,4 +1,4 @@
-#include "actors/trade/coupon.hpp"
+#include "actors/trade/coupons/coupon.hpp"
 
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"

@@ -1,0 +1,71 @@
+#include "gateway/api/trade/bundle_discounts.hpp"
+
+#include "gateway/api/catalog/listing_quotes.hpp"
+#include "gateway/routing/route_templates.hpp"
+
+namespace resalehub {
+namespace {
+
+/// A node of an older format does not know this kind of entity.
+bool cluster_has_bundles(const request_context& context) {
+  return has_bundles(context.services().ports.entities.cluster_format());
+}
+
+handler_result read_bundle_discounts(request_context& context) {
+  CO_TRY(seller, context.path_id<user_id>());
+  if (!cluster_has_bundles(context)) co_return json_response(200, bundle_discount::tier_list{});
+  co_return co_await context.relay(bundle_discount::derive_id(seller), bundle_discount::read{});
+}
+
+handler_result replace_bundle_discounts(request_context& context,
+                                        const bundle_discount::tier_list& body) {
+  if (!cluster_has_bundles(context)) co_return *require_format(oldest_data_format, data_format);
+  CO_TRY_VOID(co_await check_seller(context));
+  const bundle_discount::replace command{body};
+  co_return co_await context.relay(bundle_discount::derive_id(context.user()), command);
+}
+
+}  // namespace
+
+task<result<bundle_discount::by_seller>> fetch_bundle_discounts(const request_context& context,
+                                                                const pieces_by_seller& pieces) {
+  bundle_discount::by_seller found;
+  std::vector<bundle_discount::bundle_discount_id> ids;
+  for (const auto& [seller, count] : pieces)
+    if (count > 1 && !seller.is_none()) ids.push_back(bundle_discount::derive_id(seller));
+  if (ids.empty() || !cluster_has_bundles(context)) co_return found;
+  auto lists = co_await context.call_each(ids, bundle_discount::read{});
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    if (!lists[i]) co_return std::move(lists[i]).problem();
+    if (!lists[i]->tiers.empty()) found[user_id{ids[i].slot, ids[i].unique}] = *std::move(lists[i]);
+  }
+  co_return found;
+}
+
+api_resource bundle_discount_routes() {
+  using enum http_method;
+  return {
+      .name = "Bundle discounts",
+      .description =
+          "A seller gives a discount on a purchase of several items. Carts and "
+          "checkouts apply it by themselves, and it lowers the seller's earning.",
+      .scope = "coupons",
+      .path_parameters = {{"id", "The id of the seller."}},
+      .example_values = R"({"items_min": 2, "percent_off": 10})",
+      .routes = {
+          {.at = {get, "/v1/users/{id}/bundle-discounts"},
+           .summary = "Returns a seller's discounts by the number of items.",
+           .caller = access::anonymous,
+           .handler = read_bundle_discounts,
+           .responses = {json_response_spec<bundle_discount::tier_list>()}},
+          {.at = {put, "/v1/me/seller/bundle-discounts"},
+           .summary = "Sets your discounts by the number of items.",
+           .description = "Send at most five, each for more items and higher than the one before, "
+                          "or none to end them. A checkout keeps the discount of its start.",
+           .handler = with_body<replace_bundle_discounts>,
+           .responses = {json_response_spec<bundle_discount::tier_list>()},
+           .problems = {code::seller_not_ready, code::invalid_transition}},
+      }};
+}
+
+}  // namespace resalehub

@@ -1,0 +1,174 @@
+/** One offer with what can be done next, for the list of offers, a conversation and the page of a listing. */
+import './offers.css';
+
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { Link, useNavigate } from 'react-router-dom';
+
+import { api, bodyOf, keyed, Problem } from '../api/client';
+import { listingQuery, reload, useMe } from '../api/queries';
+import type { Offer } from '../api/types';
+import { formatDate, formatMoney } from '../texts/format';
+import { textOf, type Texts, useTexts } from '../texts/language';
+import { useAction } from '../ui/action';
+import { Button } from '../ui/button';
+import { OfferForm } from '../ui/forms/offer_form';
+import { LinePicture } from '../ui/line_picture';
+import { Price } from '../ui/listing';
+import { Load, Loading } from '../ui/page';
+import { ProblemNote } from '../ui/problem';
+import { isAgreed, offerQuery } from './offer_query';
+
+export function OfferCard({ id, inThread }: { id: string; inThread?: boolean }) {
+  const query = useQuery(offerQuery(id));
+  return (
+    <Load query={query} ghost={<Loading count={1} />}>
+      {(offer) => <OfferDetails offer={offer} isBrief={inThread} />}
+    </Load>
+  );
+}
+
+/** `isBrief` leaves out what the page around it shows: the listing, the other person and the earlier proposals. */
+export function OfferDetails({ offer, isBrief }: { offer: Offer; isBrief?: boolean }) {
+  const t = useTexts();
+  const isBuyer = useMe()?.id === offer.buyer_id;
+  const other = (isBuyer ? offer.seller : offer.buyer).display_name;
+  const isBundle = offer.bundle.length > 0;
+  const pieces = offer.quantity > 1 && `${offer.quantity} × `;
+  const instead = <span className="quiet">{t.offers.instead({ price: formatMoney(offer.list_price, 'short') })}</span>;
+  return (
+    <div className="offer">
+      {isBrief ? (
+        <p className="offer-amount">
+          {pieces}
+          <Price price={offer.amount} />
+          {instead}
+        </p>
+      ) : (
+        <Link className="row" to={`/listings/${offer.listing_id}`}>
+          <LinePicture id={offer.listing_id} />
+          <span className="row-text">
+            <strong>
+              {pieces}
+              {isBundle ? t.bundles.of({ count: offer.bundle.length }) : offer.title}
+            </strong>
+            <span className="quiet">
+              {isBuyer ? t.offers.to({ name: other }) : t.offers.from({ name: other })}
+              {offer.round > 1 && ` · ${offer.proposals.map(({ amount }) => formatMoney(amount, 'short')).join(' → ')}`}
+            </span>
+          </span>
+          <span className="offer-price">
+            <Price price={offer.amount} />
+            {instead}
+          </span>
+        </Link>
+      )}
+      {isBundle && <BundleItems offer={offer} />}
+      <OfferAfterFees offer={offer} isBuyer={isBuyer} />
+      <p role="status">{statusText(t, offer, other)}</p>
+      <OfferActions offer={offer} isBuyer={isBuyer} />
+    </div>
+  );
+}
+
+function statusText(t: Texts, offer: Offer, name: string) {
+  const time = formatDate(offer.expires_at, { dateStyle: 'medium', timeStyle: 'short' });
+  if (offer.status === 'accepted') return t.offers.reserved({ time });
+  if (!offer.status.startsWith('pending')) return textOf(t.offers.statuses, offer.status);
+  return offer.allowed_actions.includes('accept') ? t.offers.yourTurn({ time }) : t.offers.theirTurn({ name, time });
+}
+
+function BundleItems({ offer }: { offer: Offer }) {
+  const t = useTexts();
+  return (
+    <ul className="offer-items" aria-label={t.bundles.of({ count: offer.bundle.length })}>
+      {offer.bundle.map(({ listing_id, title, amount }) => (
+        <li key={listing_id}>
+          <LinePicture id={listing_id} />
+          <Link to={`/listings/${listing_id}`}>{title}</Link>
+          <span className="quiet">{formatMoney(amount)}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function OfferAfterFees({ offer, isBuyer }: { offer: Offer; isBuyer: boolean }) {
+  const t = useTexts().fees;
+  const amount = isBuyer ? offer.buyer_price : offer.seller_gets;
+  if (!amount || (isBuyer && amount.amount === offer.amount.amount)) return null;
+  const [forOne, forEach] = isBuyer ? [t.youPay, t.youPayEach] : [t.youGet, t.youGetEach];
+  return <p className="quiet">{(offer.quantity > 1 ? forEach : forOne)({ amount: formatMoney(amount) })}</p>;
+}
+
+function OfferActions({ offer, isBuyer }: { offer: Offer; isBuyer: boolean }) {
+  const t = useTexts();
+  const navigate = useNavigate();
+  const [isCountering, setCountering] = useState(false);
+  const category = useQuery({ ...listingQuery(offer.listing_id), enabled: isCountering }).data?.category;
+  // If-Match: an outdated page must not accept an amount that it has not shown.
+  const params = { path: { id: offer.id }, header: { 'If-Match': `"v${offer.version}"` } };
+  const answer = useAction((action: 'accept' | 'reject' | 'withdraw') =>
+    bodyOf(api.POST(`/v1/offers/{id}/${action}`, { params, body: {} })).finally(() => reload('offers')),
+  );
+  const buy = useAction(async () => {
+    const body = { offer_id: offer.id };
+    const id = offer.checkout_id ?? (await bodyOf(api.POST('/v1/checkouts', { params: { header: keyed }, body }))).id;
+    navigate(`/checkouts/${id}`);
+  });
+  const can = (action: string) => offer.allowed_actions.includes(action);
+  const ending = can('reject') ? 'reject' : 'withdraw';
+  const canPay = isBuyer && isAgreed(offer);
+  if (isCountering && can('counter')) {
+    return (
+      <OfferForm
+        role={isBuyer ? 'buyer' : 'seller'}
+        category={category}
+        isBundle={offer.bundle.length > 0}
+        listPrice={offer.list_price}
+        onSend={async (amount) => {
+          await bodyOf(api.POST('/v1/offers/{id}/counter', { params, body: { amount } }));
+          await reload('offers');
+          setCountering(false);
+        }}
+        onCancel={() => setCountering(false)}
+      />
+    );
+  }
+  const refusedId = answer.error instanceof Problem && answer.error.meta.listing_id;
+  const missing = offer.bundle.find(({ listing_id }) => listing_id === refusedId);
+  const total = { ...offer.buyer_price, amount: offer.buyer_price.amount * offer.quantity };
+  return (
+    <>
+      <div className="buttons">
+        {canPay && (
+          <Button kind="primary" onPress={() => buy.run()} isPending={buy.isPending}>
+            {t.offers.payNow({ price: formatMoney(total) })}
+          </Button>
+        )}
+        {can('accept') && (
+          <Button
+            kind="primary"
+            onPress={() => answer.run('accept')}
+            isPending={answer.isPending && answer.input === 'accept'}
+          >
+            {t.offers.accept({ price: formatMoney(offer.amount) })}
+          </Button>
+        )}
+        {can('counter') && <Button onPress={() => setCountering(true)}>{t.offers.counter}</Button>}
+        {can(ending) && (
+          <Button
+            kind="plain"
+            onPress={() => answer.run(ending)}
+            isPending={answer.isPending && answer.input === ending}
+          >
+            {t.offers[ending]}
+          </Button>
+        )}
+      </div>
+      <ProblemNote error={answer.error ?? buy.error}>
+        {missing && t.bundles.unavailable({ title: missing.title })}
+      </ProblemNote>
+    </>
+  );
+}

@@ -1,0 +1,29 @@
+/** The queries for one offer. Their keys begin with "offers", so the live message about an offer reloads them. */
+import { useQuery } from '@tanstack/react-query';
+
+import { api, bodyOf } from '../api/client';
+import { useMe } from '../api/queries';
+import type { Listing, Offer } from '../api/types';
+
+export const offerQuery = (id: string) => ({
+  queryKey: ['offers', id],
+  queryFn: () => bodyOf(api.GET('/v1/offers/{id}', { params: { path: { id } } })),
+});
+
+export const isAgreed = ({ status }: Offer) => status === 'accepted' || status === 'checking_out';
+
+/** Returns the buyer's offer for a listing that waits for the payment, or else the one that is being negotiated. */
+export function useOpenOffer({ id, seller_id, classified }: Listing): Offer | undefined {
+  const me = useMe();
+  const { data } = useQuery({
+    queryKey: ['offers', 'for listing', id],
+    queryFn: () => bodyOf(api.GET('/v1/offers', { params: { query: { role: 'buyer', listing_id: id } } })),
+    enabled: !!me && me.id !== seller_id && !classified,
+  });
+  return data?.data.find(isAgreed) ?? data?.data.find(({ status }) => status.startsWith('pending'));
+}
+
+export function useAgreedOffer(listing: Listing): Offer | undefined {
+  const offer = useOpenOffer(listing);
+  return offer && isAgreed(offer) ? offer : undefined;
+}
