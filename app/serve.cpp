@@ -273,7 +273,7 @@ void server::start_gateway(const secret_key& key) {
   pushes_.target = &gateway_->pushes();
   monitor_.add_metrics(gateway_->metrics());
   gateway_->start();
-  services_.start_picture_downloads(*gateway_);
+  services_.connect_gateway(*gateway_);
 }
 
 result<done> server::open_public_listener() {

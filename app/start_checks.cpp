@@ -11,11 +11,13 @@
 #include "base/log.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/node_settings.hpp"
+#include "config/carrier_choice.hpp"
 #include "config/stage.hpp"
 #include "gateway/gateway_settings.hpp"
 #include "gateway/providers/messaging_drivers.hpp"
 #include "gateway/providers/otlp_exporter.hpp"
 #include "gateway/providers/payment_provider.hpp"
+#include "gateway/providers/sendcloud/provider.hpp"
 #include "gateway/server/http_server_settings.hpp"
 #include "gateway/server/tls_server_context.hpp"
 
@@ -48,6 +50,7 @@ class start_checker {
     check_listeners();
     check_cluster();
     check_services();
+    check_carrier();
     check_market();
     check_backups();
     return std::move(report_);
@@ -134,6 +137,18 @@ class start_checker {
     require(check_messaging_options(options_));
     has_valid_provider_ = require(load_payment_provider(options_));
     has_valid_bucket_ = require(check_s3_options(options_));
+  }
+
+  void check_carrier() {
+    require(sendcloud::check_options(options_));
+    const auto payments = payment_mode_of(options_);
+    if (carrier_of(options_) == "sandbox" && payments.is_live())
+      report_.faults.emplace_back(
+          "With live payments, buyers would pay for the sandbox's labels, which no carrier "
+          "accepts. Set shipping.carrier to sendcloud or none.");
+    if (carrier_of(options_) == "sendcloud" && !payments.is_live())
+      report_.warnings.emplace_back(
+          "unpaid_labels: Sendcloud charges for each label, but buyers pay no real money");
   }
 
   void check_market() {

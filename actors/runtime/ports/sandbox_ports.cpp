@@ -1,5 +1,6 @@
 #include "actors/runtime/ports/sandbox_ports.hpp"
 
+#include "actors/ports/sandbox_carrier.hpp"
 #include "actors/ports/sandbox_outbox.hpp"
 #include "actors/ports/sandbox_payment.hpp"
 #include "actors/ports/sandbox_payout.hpp"
@@ -49,12 +50,14 @@ struct sandbox_payment_port final : sandbox_port {
   }
 };
 
-struct sandbox_payout_port final : sandbox_port {
+/// The entity replies with nothing to lose an answer.
+template <auto CommandForCall>
+struct sandbox_port_with_losses final : sandbox_port {
   using sandbox_port::sandbox_port;
 
   void perform(const std::string& key, const std::string& request, steady_instant deadline,
                callback done) override {
-    auto call = sandbox_bank::command_for_call(key, request);
+    auto call = CommandForCall(key, request);
     forward(make_request(call.to, std::move(call.command)), deadline,
             [done = std::move(done)](result<std::string> outcome) {
               if (outcome && !outcome->empty()) done(std::move(outcome));
@@ -83,7 +86,10 @@ std::unique_ptr<external_port> make_sandbox_payment_port(entity_router& entities
   return std::make_unique<sandbox_payment_port>(entities);
 }
 std::unique_ptr<external_port> make_sandbox_payout_port(entity_router& entities) {
-  return std::make_unique<sandbox_payout_port>(entities);
+  return std::make_unique<sandbox_port_with_losses<sandbox_bank::command_for_call>>(entities);
+}
+std::unique_ptr<external_port> make_sandbox_carrier_port(entity_router& entities) {
+  return std::make_unique<sandbox_port_with_losses<sandbox_carrier::command_for_call>>(entities);
 }
 std::unique_ptr<external_port> make_sandbox_messaging_port(entity_router& entities) {
   return std::make_unique<sandbox_messaging_port>(entities);

@@ -1,0 +1,180 @@
+#pragma once
+/// The contract with the provider that sells shipping labels, modelled on Sendcloud. A shipment
+/// calls the port "carrier" with a packed `request` and gets a packed `outcome`. The gateway makes
+/// the calls whose outcome is not stored: `find_pickup_points` and `read_document`.
+///
+/// - Calls of `create_label` with the same key buy one label, however late they are repeated.
+/// - `refused` means that the call had no effect and never will with this key. If the effect is
+///   unknown, the port fails with a retryable problem, and the outbox repeats the call.
+/// - A webhook of the provider only makes the shipment read the current state (its command
+///   `psp::refresh`), so the order and the number of webhooks do not matter.
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "actors/entity/entity.hpp"
+#include "actors/entity/ids.hpp"
+#include "actors/ports/pickup_point.hpp"
+#include "actors/ports/psp.hpp"
+#include "base/described.hpp"
+#include "base/money.hpp"
+
+namespace resalehub::carrier_port {
+
+inline constexpr std::string_view name = "carrier";
+
+/// An empty field is one that the address does not have.
+struct party {
+  std::string name;
+  std::string line1;
+  std::string line2 = {};
+  std::string postal_code;
+  std::string city;
+  std::string region = {};
+  std::string country;  ///< ISO 3166-1 alpha-2
+  std::string phone = {};
+  std::string email = {};
+};
+/// Converts a `user::address`, whose header this folder cannot include.
+template <class Address>
+party party_of(const Address& a) {
+  const auto text_of = [](const auto& field) { return field ? field->value : std::string{}; };
+  return {.name = a.name.value,
+          .line1 = a.line1.value,
+          .line2 = text_of(a.line2),
+          .postal_code = a.postal_code.value,
+          .city = a.city.value,
+          .region = text_of(a.region),
+          .country = a.country.value,
+          .phone = text_of(a.phone)};
+}
+
+struct parcel {
+  shipment_id id;
+  party from;
+  party to;
+  std::optional<resalehub::pickup_point> pickup_point = {};  ///< empty: to the door of `to`
+  std::int64_t weight_grams = 0;
+  std::int64_t length_cm = 0;
+  std::int64_t width_cm = 0;
+  std::int64_t height_cm = 0;
+  bool is_return = false;  ///< a return has no pick-up point
+};
+/// A service of a carrier, and what the provider charges the marketplace for it.
+struct rate {
+  std::string service_code;
+  std::string carrier_name;  ///< for people, such as "DHL"
+  money cost;
+};
+RESALEHUB_DESCRIBE(party, name, line1, line2, postal_code, city, region, country, phone, email)
+RESALEHUB_DESCRIBE(parcel, id, from, to, pickup_point, weight_grams, length_cm, width_cm, height_cm,
+                   is_return)
+RESALEHUB_DESCRIBE(rate, service_code, carrier_name, cost)
+
+// -- requests -------------------------------------------------------------------------------------
+
+/// Finds the cheapest tracked service that is priced in `currency`. The outcome is `rate`.
+struct find_rate {
+  carrier_port::parcel parcel;
+  resalehub::currency currency;
+};
+/// Buys a label, which costs `rate.cost`. The outcome is `label_report`.
+struct create_label {
+  carrier_port::parcel parcel;
+  carrier_port::rate rate;
+};
+struct read_label {  ///< The outcome is `label_report`.
+  shipment_id id;
+  std::string label_ref;
+};
+/// Asks to void a label. The outcome is `label_report`, whose status is still `active` if the
+/// carrier has the parcel or does not void labels.
+struct cancel_label {
+  shipment_id id;
+  std::string label_ref;
+};
+/// The outcome is `document`. The sandbox stores no addresses, and prints those of `parcel`.
+struct read_document {
+  carrier_port::parcel parcel;
+  std::string label_ref;
+};
+/// The outcome is `pickup_points`.
+struct find_pickup_points {
+  std::string country;
+  std::string postal_code;
+  std::string city;
+  std::string street = {};
+};
+using request = std::variant<find_rate, create_label, read_label, cancel_label, read_document,
+                             find_pickup_points>;
+RESALEHUB_DESCRIBE(find_rate, parcel, currency)
+RESALEHUB_DESCRIBE(create_label, parcel, rate)
+RESALEHUB_DESCRIBE(read_label, id, label_ref)
+RESALEHUB_DESCRIBE(cancel_label, id, label_ref)
+RESALEHUB_DESCRIBE(read_document, parcel, label_ref)
+RESALEHUB_DESCRIBE(find_pickup_points, country, postal_code, city, street)
+
+// -- outcomes -------------------------------------------------------------------------------------
+
+/// Each kind proves that the carrier has had the parcel, and any kind may be missing. `delivered`
+/// includes a parcel that was collected at a pick-up point.
+BOOST_DEFINE_ENUM_CLASS(scan_kind, accepted, in_transit, out_for_delivery, ready_for_pickup,
+                        delivery_failed, delivered, returned_to_sender)
+struct scan {
+  scan_kind kind;
+  instant at;
+};
+/// `cancelling` becomes `cancelled`, which can take two weeks, or `active` if the label is used
+/// after all. `cancelled` is final, and the provider does not charge for such a label.
+BOOST_DEFINE_ENUM_CLASS(label_status, active, cancelling, cancelled)
+struct label_report {
+  std::string label_ref;  ///< the provider's id
+  label_status status = label_status::active;
+  std::string tracking_number = {};  ///< at most `tracking_number_max` bytes; may be empty
+  std::string tracking_url = {};     ///< empty, or an https URL; it may contain a postal code
+  /// At most one of each kind, oldest first. A provider may report only the latest scan, and scans
+  /// may reach it late, so the caller adds these to the ones that it has.
+  std::vector<scan> scans = {};
+};
+inline constexpr std::size_t tracking_number_max = 64;
+
+struct document {
+  std::string pdf;
+};
+struct nearby_point {
+  resalehub::pickup_point point;
+  bool is_locker = false;
+  std::optional<std::int64_t> distance_m = {};
+  /// Seven entries from Monday on, such as "09:00-12:00, 14:00-18:00". Empty on a closed day.
+  std::vector<std::string> opening_hours = {};
+};
+struct pickup_points {
+  std::vector<nearby_point> points;  ///< at most `pickup_points_max`, nearest first
+};
+inline constexpr std::size_t pickup_points_max = 20;
+
+/// `no_service`: no carrier takes this parcel on this route. `invalid_address`: the sender's or the
+/// recipient's. `unknown_label`: the provider has no such label, or no document for it.
+BOOST_DEFINE_ENUM_CLASS(refusal_reason, no_service, invalid_address, unknown_label, other)
+struct refused {
+  refusal_reason reason;
+  std::string detail = {};  ///< the provider's words, at most 300 bytes; it may quote an address
+};
+
+using outcome = std::variant<rate, label_report, document, pickup_points, refused>;
+RESALEHUB_DESCRIBE(scan, kind, at)
+RESALEHUB_DESCRIBE(label_report, label_ref, status, tracking_number, tracking_url, scans)
+RESALEHUB_DESCRIBE(document, pdf)
+RESALEHUB_DESCRIBE(nearby_point, point, is_locker, distance_m, opening_hours)
+RESALEHUB_DESCRIBE(pickup_points, points)
+RESALEHUB_DESCRIBE(refused, reason, detail)
+
+/// Makes a call whose tag is the step and whose key is "<id of the entity>/<step>".
+call_port make_call(const entity_id& self, const std::string& step, const request& wanted);
+/// Returns the outcome of a call. A problem that the outbox does not retry counts as `refused`.
+outcome outcome_of(const receive_answer& answered);
+
+}  // namespace resalehub::carrier_port

@@ -1,0 +1,105 @@
+#include "gateway/providers/sendcloud/provider.hpp"
+
+#include <future>
+
+#include "config/carrier_choice.hpp"
+#include "gateway/auth/digest.hpp"
+#include "gateway/providers/sendcloud/api.hpp"
+
+namespace resalehub::sendcloud {
+namespace {
+
+class api_driver final : public driver {
+ public:
+  api_driver(const options& set, const provider_parts& parts) : connection_(set, parts) {}
+
+  /// Ignores the deadline: each request of the call has the time `sendcloud.timeout_ms`.
+  void perform(const std::string& key, const std::string& bytes, steady_instant,
+               callback done) override {
+    carrier_port::request request;
+    if (!unpack(bytes, request)) return done(problem{code::internal, "the request cannot be read"});
+    const bool is_urgent = !std::holds_alternative<carrier_port::read_label>(request);
+    const port_call call{connection_, key, is_urgent, std::move(done)};
+    std::visit([&](const auto& one) { sendcloud::perform(call, one); }, request);
+  }
+
+  void stop() override {
+    connection_.reads.stop();
+    connection_.writes.stop();
+  }
+
+ private:
+  connection connection_;
+};
+
+result<carrier_port::outcome> wait_for_outcome(external_port& port,
+                                               const carrier_port::request& request) {
+  const auto answer = std::make_shared<std::promise<result<std::string>>>();
+  auto future = answer->get_future();
+  port.perform("doctor", packed(request), {},
+               [answer](result<std::string> got) { answer->set_value(std::move(got)); });
+  TRY(bytes, future.get());
+  return unpack_trusted<carrier_port::outcome>(bytes, "the driver answers with an outcome");
+}
+
+}  // namespace
+
+std::optional<problem> check_options(const options& set) {
+  std::string faults;
+  const auto require = [&](bool holds, const std::string& text) {
+    if (!holds) faults += (faults.empty() ? "" : "\n") + text;
+  };
+  const bool is_chosen = carrier_of(set) == "sendcloud";
+  for (const auto* key : {&set.sendcloud_public_key, &set.sendcloud_secret}) {
+    const std::string name{key->name()};
+    require(!is_chosen || !(*key)->empty(), "shipping.carrier=sendcloud needs " + name);
+    require(is_chosen || (*key)->empty(), name + " needs shipping.carrier=sendcloud");
+  }
+  for (const auto* url : {&set.sendcloud_url, &set.sendcloud_points_url})
+    require(((*url)->starts_with("https://") || (*url)->starts_with("http://")) &&
+                !(*url)->ends_with('/'),
+            std::string{url->name()} + " must be a URL without a slash at its end");
+  if (faults.empty()) return std::nullopt;
+  return problem{code::validation_failed, std::move(faults)};
+}
+
+std::unique_ptr<driver> make_driver(const options& set, const provider_parts& parts) {
+  return std::make_unique<api_driver>(set, parts);
+}
+
+psp::webhook_reader make_webhook_reader(const options& set) {
+  const auto& secret =
+      set.sendcloud_webhook_secret->empty() ? *set.sendcloud_secret : *set.sendcloud_webhook_secret;
+  // The signature has no time. A replayed event has the id of the original, and so has no effect.
+  const auto read = [secret](std::string_view signature, std::string_view body,
+                             instant) -> result<psp::webhook> {
+    if (!equals_in_constant_time(signature, to_hex(hmac_sha256(secret, body))))
+      return problem{code::invalid_signature, "The signature does not match the body."};
+    const auto event = api_value::parse(body);
+    psp::webhook hook{.id = to_hex(sha256_digest(body)), .type = event.text("/action")};
+    if (hook.type.empty())
+      return problem{code::malformed_request, "The body is not an event of Sendcloud."};
+    const auto shipment = id_from_text<shipment_id>(event.text("/parcel/order_number"));
+    if (shipment && hook.type == "parcel_status_changed") hook.entity = *shipment;
+    return hook;
+  };
+  return {.provider = "sendcloud", .signature_header = "sendcloud-signature", .read = read};
+}
+
+void try_out(const options& set, const provider_parts& parts, check_report& out) {
+  api_driver port{set, parts};
+  // The label does not exist. Wrong keys get the status 401 in place of 404.
+  const auto label = wait_for_outcome(port, carrier_port::read_label{{}, "0/doctor"});
+  out.require(label.ok(), "Sendcloud: the keys",
+              label ? ""
+                    : label.problem().detail +
+                          ". Check sendcloud.public_key, sendcloud.secret and the firewall.");
+  if (!label) return;
+  const auto points =
+      wait_for_outcome(port, carrier_port::find_pickup_points{"NL", "5611 EM", "Eindhoven"});
+  out.recommend(points && std::holds_alternative<carrier_port::pickup_points>(*points),
+                "Sendcloud: pick-up points",
+                "Turn on service points and their carriers in the settings of the integration.");
+}
+
+}  // namespace resalehub::sendcloud

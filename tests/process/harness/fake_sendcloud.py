@@ -1,0 +1,233 @@
+"""An imitation of the parts of Sendcloud that the marketplace uses. It has state: shipments with
+their unique references, statuses, signed webhooks, and failures that a test chooses. It follows
+Sendcloud's documents, and has never been compared with Sendcloud itself."""
+
+import base64
+import dataclasses
+import datetime
+import hmac
+import http.client
+import http.server
+import json
+import re
+import threading
+import time
+import urllib.parse
+import uuid
+
+PUBLIC_KEY, SECRET = "public-example", "secret-example"
+PDF = b"%PDF-1.4\n%\xe2\xe3\xcf\xd3\x00\n"
+CARRIERS = {"dhl_de": "DHL", "dpd": "DPD", "sendcloud": "Sendcloud"}
+
+
+@dataclasses.dataclass
+class Request:
+    method: str
+    target: str
+    headers: dict
+    body: bytes
+
+    def __post_init__(self):
+        self.path, _, query = self.target.partition("?")
+        self.query = dict(urllib.parse.parse_qsl(query))
+        self.json = json.loads(self.body) if self.body else None
+        self.at = time.monotonic()
+
+
+class Handler(http.server.BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+
+    def do_POST(self):
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        response = self.server.respond(Request(self.command, self.path, self.headers, body))
+        if response is None:
+            self.close_connection = True
+            self.connection.recv(1)  # until the node gives up
+            return
+        status, content, *fields = response
+        is_pdf = isinstance(content, bytes)
+        content = content if is_pdf else json.dumps(content).encode()
+        head = [f"HTTP/1.1 {status} Status", f"Content-Length: {len(content)}",
+                f"Content-Type: application/{'pdf' if is_pdf else 'json'}", *fields, "", ""]
+        self.wfile.write("\r\n".join(head).encode() + content)
+
+    do_GET = do_POST
+
+
+class Service(http.server.ThreadingHTTPServer):
+    """A server on loopback in the place of Sendcloud. `respond` returns the status, the content and
+    further header fields, or None to stay silent."""
+
+    def __init__(self):
+        super().__init__(("127.0.0.1", 0), Handler)
+        self.url = f"http://127.0.0.1:{self.server_port}"
+        threading.Thread(target=self.serve_forever, args=[0.02], daemon=True).start()
+
+    def __exit__(self, *_):
+        self.shutdown()
+        self.server_close()
+
+    def handle_error(self, request, client_address):
+        """Tests kill nodes in the middle of requests."""
+
+    def node_options(self):
+        return {"shipping.carrier": "sendcloud", "sendcloud.url": self.url,
+                "sendcloud.points_url": self.url, "sendcloud.public_key": PUBLIC_KEY,
+                "sendcloud.secret": SECRET, "sendcloud.writes_per_min": 100_000}
+
+
+def error(status, code, detail, pointer=None):
+    source = {"source": {"pointer": pointer}} if pointer else {}
+    return status, {"errors": [{"status": str(status), "code": code, "detail": detail} | source]}
+
+
+def option(code, price, currency="EUR", needs=(), **functionalities):
+    carrier = code.split(":")[0]
+    functionalities = {"tracked": True, "returns": False, "first_mile": "dropoff",
+                       "last_mile": "home_delivery"} | functionalities
+    return {"code": code, "carrier": {"code": carrier, "name": CARRIERS[carrier]},
+            "contract": {"id": 60}, "functionalities": functionalities,
+            "requirements": {
+                "fields": needs, "export_documents": False,
+                "is_service_point_required": functionalities["last_mile"] != "home_delivery"},
+            "quotes": [{"price": {"total": {"value": price, "currency": currency}}}]}
+
+
+# Each service that is cheaper than dhl_de:paket is unfit for a parcel to the door.
+OPTIONS = [option("dpd:classic", "6.20"), option("dhl_de:paket", "5.491"),
+           option("dpd:shop", "4.5", last_mile="service_point"),
+           option("dhl_de:filiale", "4.20", last_mile="service_point"),
+           option("dpd:locker", "3", last_mile="locker"),
+           option("dpd:collect", "2.00", first_mile="pickup"),
+           option("dpd:predict", "2.00", needs=["to_email"]),
+           option("dpd:qr", "2.00", labelless=True), option("dpd:uk", "2.00", "GBP"),
+           option("dhl_de:brief", "1.80", tracked=False), option("dhl_de:own", "0"),
+           option("dhl_de:retoure", "1.00", returns=True), option("sendcloud:letter", "0.01")]
+
+
+def point(number, name, distance, **other):
+    return {"id": number, "code": str(number), "is_active": True, "extra_data": {}, "name": name,
+            "general_shop_type": "servicepoint", "street": "Torstraße", "house_number": "12",
+            "postal_code": "10119", "city": "Berlin", "country": "DE", "carrier": "dpd",
+            "latitude": "52.5", "longitude": "13.4", "email": "", "phone": "", "homepage": "",
+            "formatted_opening_times": {str(day): ["09:00 - 12:00", "14:00 - 18:00"] * (day < 6)
+                                        for day in range(7)},
+            "open_tomorrow": True, "open_upcoming_week": True, "distance": distance} | other
+
+
+POINTS = [point(2, "Box 7", 800, general_shop_type="locker"), point(1, "Späti", 120.5),
+          point(3, "Closed", 10, open_upcoming_week=False), point(4, "Line\nbreak", 20)]
+
+
+def post_webhook(node, body, secret=SECRET):
+    """Returns the status of the response."""
+    content = json.dumps(body).encode()
+    connection = http.client.HTTPConnection(node.http, timeout=30)
+    try:
+        connection.request("POST", "/v1/hooks/carrier/sendcloud", content, {
+            "Sendcloud-Signature": hmac.new(secret.encode(), content, "sha256").hexdigest(),
+            "Content-Type": "application/json"})
+        return connection.getresponse().status
+    finally:
+        connection.close()
+
+
+class FakeSendcloud(Service):
+    def __init__(self):
+        self.lock = threading.Lock()
+        self.requests = []
+        self.shipments = {}
+        # For the last part of a path: functions that handle the next requests. Each gets a
+        # function that carries the request out, and returns the response.
+        self.faults = {}
+        self.queues_cancellations = False
+        super().__init__()
+
+    # -- for tests ---------------------------------------------------------------------------------
+
+    def bought_for(self, shipment_id):
+        """Returns all shipments that Sendcloud charges or has charged for."""
+        with self.lock:
+            return [one for one in self.shipments.values()
+                    if one["order_number"] == shipment_id and not one["errors"]]
+
+    def set_status(self, shipment, code):
+        """Returns the webhook, which the test delivers as it likes."""
+        parcel = shipment["parcels"][0]
+        now = datetime.datetime.now(datetime.UTC)
+        parcel |= {"status": {"code": code, "message": code}, "updated_at": now.isoformat()}
+        return {"action": "parcel_status_changed", "timestamp": int(now.timestamp() * 1000),
+                "parcel": {"id": parcel["id"], "order_number": shipment["order_number"],
+                           "status": {"message": code}}}
+
+    # -- the API -----------------------------------------------------------------------------------
+
+    def respond(self, request):
+        self.requests.append(request)
+        keys = base64.b64encode(f"{PUBLIC_KEY}:{SECRET}".encode()).decode()
+        if request.headers.get("Authorization") != f"Basic {keys}":
+            return error(401, "authentication_failed", "Invalid username/password.")
+        faults = self.faults.get(request.path.split("/")[-1])
+        return faults.pop(0)(lambda: self.route(request)) if faults else self.route(request)
+
+    def route(self, request):
+        routes = {"POST /fetch-shipping-options": self.list_options,
+                  "GET /service-points": lambda _: (200, POINTS),
+                  "POST /shipments/announce": self.announce,
+                  "GET /shipments": self.list_shipments,
+                  r"GET /shipments/([\w-]+)": lambda _, found: (200, {"data": found}),
+                  r"POST /shipments/([\w-]+)/cancel": self.cancel,
+                  r"GET /parcels/(\d+)/documents/label": lambda *_: (200, PDF)}
+        with self.lock:
+            objects = self.shipments | {str(one["parcels"][0]["id"]): one
+                                        for one in self.shipments.values()}
+            for pattern, handle in routes.items():
+                match = re.fullmatch(pattern, f"{request.method} {request.path}")
+                if match and all(name in objects for name in match.groups()):
+                    return handle(request, *map(objects.get, match.groups()))
+        return error(404, "not_found", "Not found")
+
+    def list_options(self, request):
+        wanted = request.json
+        if wanted["to_country_code"] != "DE":
+            return 200, {"data": None}
+        return 200, {"data": [
+            one for one in OPTIONS
+            if wanted.get("functionalities", {}).items() <= one["functionalities"].items()
+            and wanted.get("carrier_code") in (None, one["carrier"]["code"])]}
+
+    def find(self, reference):
+        return [one for one in self.shipments.values()
+                if reference and one.get("external_reference_id") == reference]
+
+    def list_shipments(self, request):
+        return 200, {"data": self.find(request.query["external_reference_id"])}
+
+    def announce(self, request):
+        wanted = request.json
+        if wanted["from_address"]["postal_code"] == "99999":
+            return error(400, "invalid", "Enter a valid zip code.", "/from_address/postal_code")
+        code = wanted["ship_with"]["properties"]["shipping_option_code"]
+        [chosen] = [one for one in OPTIONS if one["code"] == code]
+        if chosen["requirements"]["is_service_point_required"] != ("to_service_point" in wanted):
+            return error(400, "required", "This field is required.", "/to_service_point")
+        if known := self.find(wanted.get("external_reference_id")):
+            return 409, {"data": known[0]}
+        number = 1000 + len(self.shipments)
+        made = wanted | {"id": str(uuid.uuid4()), "errors": [], "parcels": [wanted["parcels"][0] | {
+            "id": number, "tracking_number": f"JVGL{number}",
+            "tracking_url": f"https://tracking.example/{number}"}]}
+        if chosen_point := made.get("to_service_point"):
+            chosen_point["carrier_service_point_id"] = chosen_point["id"]
+        self.set_status(made, "READY_TO_SEND")
+        self.shipments[made["id"]] = made
+        return 201, {"data": made}
+
+    def cancel(self, _, shipment):
+        if shipment["parcels"][0]["status"]["code"] != "READY_TO_SEND":
+            return error(409, "invalid", "This shipment is already being cancelled.")
+        if self.queues_cancellations:
+            self.set_status(shipment, "CANCELLING")
+            return 202, {"data": {"status": "queued", "message": "Cancellation has been queued"}}
+        self.set_status(shipment, "CANCELLED")
+        return 200, {"data": {"status": "cancelled", "message": "Shipment has been cancelled"}}
