@@ -11,10 +11,34 @@ interface Capture {
   checkout_id: string;
   amount: Money;
 }
-interface CapturePage {
-  data: Capture[];
+interface Parcel {
+  shipment_id: string;
+  labels: { tracking_number: string; cost: Money; status: string; scans: { kind: string }[] }[];
+}
+interface ListPage<Item> {
+  data: Item[];
   page: { has_more: boolean; next_cursor: string };
 }
+
+function useList<Item>(path: string) {
+  const { data, error, hasNextPage, fetchNextPage } = useInfiniteQuery({
+    queryKey: ['sandbox', path],
+    queryFn: ({ pageParam }) => call<ListPage<Item>>(`${path}${pageParam && `?cursor=${pageParam}`}`),
+    initialPageParam: '',
+    getNextPageParam: ({ page }) => (page.has_more ? page.next_cursor : undefined),
+  });
+  return { items: data?.pages.flatMap((page) => page.data), error, hasNextPage, fetchNextPage };
+}
+
+const scans = {
+  accepted: 'Accepted',
+  in_transit: 'In transit',
+  out_for_delivery: 'Out for delivery',
+  ready_for_pickup: 'At the pick-up point',
+  delivered: 'Delivered',
+  delivery_failed: 'Not delivered',
+  returned_to_sender: 'Returned',
+};
 
 const faults = [
   { name: 'Refund at the provider', route: 'refunds', body: {} },
@@ -33,6 +57,8 @@ function Payment({ id, checkout_id, amount }: Capture) {
       <div className="spread">
         <a href={`#entities/${checkout_id}`}>{checkout_id}</a>
         <strong>{formatMoney(amount)}</strong>
+      </div>
+      <div className="buttons">
         {faults.map(({ name, route, body }) => (
           <Button
             key={name}
@@ -50,27 +76,61 @@ function Payment({ id, checkout_id, amount }: Capture) {
   );
 }
 
+function ParcelScans({ shipment_id, labels }: Parcel) {
+  const command = useCommand();
+  const label = labels[labels.length - 1]!;
+  return (
+    <li className="panel">
+      <div className="spread">
+        <a href={`#entities/${shipment_id}`}>{label.tracking_number}</a>
+        <strong>{label.status === 'active' ? formatMoney(label.cost) : `Label ${label.status}`}</strong>
+      </div>
+      <div className="buttons">
+        {Object.entries(scans).map(([kind, name]) => (
+          <Button
+            key={kind}
+            isDisabled={label.status === 'cancelled' || label.scans.some((scan) => scan.kind === kind)}
+            onPress={() => command.run([`/sandbox/shipments/${shipment_id}/scans`, 'POST', { kind }])}
+          >
+            {name}
+          </Button>
+        ))}
+      </div>
+      <Alert error={command.error} />
+    </li>
+  );
+}
+
 export function Sandbox() {
-  const { data, error, hasNextPage, fetchNextPage } = useInfiniteQuery({
-    queryKey: ['captures'],
-    queryFn: ({ pageParam }) => call<CapturePage>(`/sandbox/payments${pageParam && `?cursor=${pageParam}`}`),
-    initialPageParam: '',
-    getNextPageParam: ({ page }) => (page.has_more ? page.next_cursor : undefined),
-  });
-  const captures = data?.pages.flatMap((page) => page.data);
+  const captures = useList<Capture>('/sandbox/payments');
+  const parcels = useList<Parcel>('/sandbox/shipments');
   return (
     <>
       <h1>Sandbox</h1>
+      <h2>Parcels</h2>
       <p className="quiet">
-        {captures?.length === 0 ? 'The sandbox has captured no payment.' : 'Let the payment provider take money back.'}
+        {parcels.items?.length === 0 ? 'The sandbox has sold no label.' : 'Let the carrier scan a parcel.'}
       </p>
-      <Alert error={error} />
+      <Alert error={parcels.error} />
       <ul className="panel-column">
-        {captures?.map((one) => (
+        {parcels.items?.map((one) => (
+          <ParcelScans key={one.shipment_id} {...one} />
+        ))}
+      </ul>
+      {parcels.hasNextPage && <Button onPress={parcels.fetchNextPage}>More parcels</Button>}
+      <h2>Payments</h2>
+      <p className="quiet">
+        {captures.items?.length === 0
+          ? 'The sandbox has captured no payment.'
+          : 'Let the payment provider take money back.'}
+      </p>
+      <Alert error={captures.error} />
+      <ul className="panel-column">
+        {captures.items?.map((one) => (
           <Payment key={one.id} {...one} />
         ))}
       </ul>
-      {hasNextPage && <Button onPress={fetchNextPage}>More payments</Button>}
+      {captures.hasNextPage && <Button onPress={captures.fetchNextPage}>More payments</Button>}
     </>
   );
 }
