@@ -1,0 +1,24 @@
+#pragma once
+/// What a label needs besides the two addresses. The checkout freezes it in an order that can get a
+/// label, so a later change of the delivery table does not affect it. Values, any thread.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "actors/ports/pickup_point.hpp"
+#include "base/described.hpp"
+
+namespace resalehub {
+
+struct label_terms {
+  std::string size;  ///< the id of the parcel size
+  std::int64_t weight_grams = 0;
+  std::int64_t length_cm = 0;
+  std::int64_t width_cm = 0;
+  std::int64_t height_cm = 0;
+  std::optional<resalehub::pickup_point> pickup_point = {};  ///< empty: to the buyer's door
+};
+RESALEHUB_DESCRIBE(label_terms, size, weight_grams, length_cm, width_cm, height_cm, pickup_point)
+
+}  // namespace resalehub
