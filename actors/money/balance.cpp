@@ -235,6 +235,14 @@ result<decision<event>> handle(const state& s, const reopen& c, const context& c
   return with_debt_row(s, c.amount.currency, std::move(d), ctx);
 }
 
+result<decision<event>> handle(const state& s, const charge_postage& c, const context& ctx) {
+  const money change{-c.cost.amount, c.cost.currency};
+  const booked e{.currency = change.currency, .change = {.available = change.amount}};
+  auto d = add_to_next_payout(s, c.shipment, e, change, ctx);
+  d.reply = empty_reply();
+  return with_debt_row(s, change.currency, std::move(d), ctx);
+}
+
 /// All clicks until the next payout are one item, whose row each charge replaces.
 result<decision<event>> handle(state s, const charge_advertising& c, const context& ctx) {
   const auto& one = find_or_add(s, c.cost.currency);
@@ -312,6 +320,7 @@ RESALEHUB_SENDERS(sent<book, count_sale>{sent_by::entity<earning_id>},
                   sent<reopen, add_leftovers>{sent_by::entity<payout_id>},
                   sent<write_off>{sent_by::operator_ | sent_by::entity<approval_id>},
                   sent<charge_advertising>{sent_by::entity<campaign_id>},
+                  sent<charge_postage>{sent_by::entity<order_id>},
                   sent<set_destination>{sent_by::entity<payout_account_id>},
                   sent<hold, standing_notice>{sent_by::person},
                   sent<pay_out>{sent_by::self | sent_by::operator_},

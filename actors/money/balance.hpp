@@ -36,8 +36,9 @@ user_id debtor_of(std::string_view key);
 inline constexpr std::string_view items_index = "payout_items";
 struct payout_item {
   resalehub::payout_id payout_id;
-  /// The order whose earning has changed, an earlier payout whose money came back, or the balance
-  /// itself: negative for all advertising since the previous payout, positive for a write-off.
+  /// The order whose earning has changed, a shipment whose postage no earning has covered, an
+  /// earlier payout whose money came back, or the balance itself: negative for all advertising
+  /// since the previous payout, positive for a write-off.
   entity_id source_id;
   money amount;  ///< negative if an available earning was frozen or reduced
   instant created_at;
@@ -127,6 +128,11 @@ struct reopen {
 struct charge_advertising {
   money cost;
 };
+/// Sent by an order whose earning does not cover the postage. A negative cost undoes a charge.
+struct charge_postage {
+  shipment_id shipment;
+  money cost;
+};
 struct set_destination {  ///< Sent by the payout account.
   balance::destination destination;
 };
@@ -149,6 +155,7 @@ RESALEHUB_DESCRIBE(write_off, amount)
 RESALEHUB_DESCRIBE(book, order, currency, change)
 RESALEHUB_DESCRIBE(reopen, amount)
 RESALEHUB_DESCRIBE(charge_advertising, cost)
+RESALEHUB_DESCRIBE(charge_postage, shipment, cost)
 RESALEHUB_DESCRIBE(set_destination, destination)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -222,12 +229,12 @@ RESALEHUB_DESCRIBE(event_data, seller_id, amount)
 RESALEHUB_DESCRIBE(currency_view, pending, frozen, available, minimum_payout)
 RESALEHUB_DESCRIBE(view, balances, next_payout_at, version)
 
-RESALEHUB_PROTOCOL(
-    balance_id, view,
-    command_list<
-        internal_reply<payout_id, book, reopen>, internal_reply<std::int64_t, charge_advertising>,
-        internal_reply<instant, count_sale>, client_reply<view, write_off>,
-        no_reply<set_destination, pay_out, hold, standing_notice, erase_person, add_leftovers>>,
-    query_list<client_reply<view, read>>)
+RESALEHUB_PROTOCOL(balance_id, view,
+                   command_list<internal_reply<payout_id, book, reopen>,
+                                internal_reply<std::int64_t, charge_advertising>,
+                                internal_reply<instant, count_sale>, client_reply<view, write_off>,
+                                no_reply<set_destination, pay_out, hold, standing_notice,
+                                         erase_person, add_leftovers, charge_postage>>,
+                   query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::balance

@@ -199,9 +199,10 @@ currency_view make_currency_view(const state& s, currency unit, const sums& foun
   for (const auto& one : s.latest->balance.funds)
     if (one.currency == unit) funds = one;
   const auto balance = funds.available + funds.pending;
-  const auto income = found.commission + posted.corrections;
+  const auto income = found.commission + found.postage + posted.corrections;
   const auto withdrawn = posted.withdrawn - found.paid_in;
-  const auto own = income - posted.fees - withdrawn;
+  // The owner pays the carrier's invoices from the bank, and so withdraws that money too.
+  const auto own = income + found.carrier - posted.fees - withdrawn;
   const auto in_ledger = found.provider - posted.fees - posted.withdrawn + posted.corrections;
   return {.currency = unit,
           .ledger = in_ledger,
@@ -215,7 +216,9 @@ currency_view make_currency_view(const state& s, currency unit, const sums& foun
           .withdrawn = withdrawn,
           .seller_debts = found.seller_debts,
           .withdrawable =
-              std::max<std::int64_t>(std::min(own - found.seller_debts, funds.available), 0)};
+              std::max<std::int64_t>(std::min(own - found.seller_debts, funds.available), 0),
+          .postage = found.postage,
+          .carrier_charges = found.carrier};
 }
 
 }  // namespace

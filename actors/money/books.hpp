@@ -66,6 +66,9 @@ struct sums {
   std::int64_t withdrawn = 0;
 
   std::int64_t seller_debts = 0;
+  // Of the ledger.
+  std::int64_t postage = 0;
+  std::int64_t carrier = 0;
 };
 struct findings {
   std::map<currency, books::sums> sums = {};
@@ -75,7 +78,8 @@ struct findings {
 };
 RESALEHUB_DESCRIBE(compared_transaction, side, name, amount, at)
 RESALEHUB_DESCRIBE(difference, source_id, currency, statement, ledger, transactions)
-RESALEHUB_DESCRIBE(sums, provider, commission, paid_in, statement, fees, withdrawn, seller_debts)
+RESALEHUB_DESCRIBE(sums, provider, commission, paid_in, statement, fees, withdrawn, seller_debts,
+                   postage, carrier)
 RESALEHUB_DESCRIBE(findings, sums, differences, difference_count, recent_differences)
 
 // -- state ----------------------------------------------------------------------------------------
@@ -197,6 +201,8 @@ struct currency_view {
   std::int64_t withdrawn;
   std::int64_t seller_debts;
   std::int64_t withdrawable;
+  std::int64_t postage = 0;
+  std::int64_t carrier_charges = 0;
 };
 struct view {
   std::optional<instant> compared_at = {};
@@ -209,7 +215,8 @@ struct view {
 };
 RESALEHUB_DESCRIBE(progress, phase, round, failure)
 RESALEHUB_DESCRIBE(currency_view, currency, ledger, balance, available, pending, unlisted, owed,
-                   income, provider_fees, withdrawn, seller_debts, withdrawable)
+                   income, provider_fees, withdrawn, seller_debts, withdrawable, postage,
+                   carrier_charges)
 RESALEHUB_DESCRIBE(view, compared_at, failure, is_balanced, currencies, differences,
                    difference_count, recent_differences)
 

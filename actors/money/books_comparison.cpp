@@ -85,6 +85,8 @@ void comparison::add_ledger_row(std::string_view value) {
   auto& all = found_.sums[one.currency];
   for (const auto& [account, owner, credit] : one.entries) {
     if (account == account_kind::commission) all.commission += credit;
+    if (account == account_kind::postage) all.postage += credit;
+    if (account == account_kind::carrier) all.carrier += credit;
     if (account == account_kind::owner) all.paid_in += credit;
     if (account != account_kind::provider) continue;
     all.provider -= credit;

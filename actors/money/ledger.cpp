@@ -111,7 +111,15 @@ void post_sale(std::vector<effect>& effects, const context& ctx, const sale& bef
        {{account_kind::payment, after.payment, from.paid - to.paid},
         {account_kind::commission, {}, from.marketplace_discount - to.marketplace_discount},
         {account_kind::seller, after.seller, to.earning - from.earning},
-        {account_kind::commission, {}, to.fees() - from.fees()}});
+        {account_kind::commission, {}, to.fees() - from.fees()},
+        {account_kind::seller, after.seller, from.postage_debt - to.postage_debt},
+        {account_kind::postage_held, {}, to.postage_held - from.postage_held},
+        {account_kind::postage, {}, to.postage - from.postage}});
+}
+
+void post_label(std::vector<effect>& effects, const context& ctx, const money& cost) {
+  post(effects, ctx, cost.amount > 0 ? reason::label : reason::label_void, cost.currency,
+       {{account_kind::postage, {}, -cost.amount}, {account_kind::carrier, {}, cost.amount}});
 }
 
 void post_payout(std::vector<effect>& effects, const context& ctx, reason step,

@@ -28,14 +28,17 @@ enum class account_kind {
   commission,     ///< the marketplace's income, less its coupons and losses
   provider_fees,  ///< what the provider has charged
   owner,          ///< what the owner has paid in, less the withdrawals
+  postage_held,   ///< delivery fees of orders that may still go with a label or without one
+  postage,        ///< what people have paid for used labels, less what the carrier charges
+  carrier,        ///< what the carrier charges; the owner pays its invoices elsewhere
 };
 BOOST_DESCRIBE_ENUM(account_kind, provider, payment, seller, payout, commission, provider_fees,
-                    owner)
+                    owner, postage_held, postage, carrier)
 
 BOOST_DEFINE_ENUM_CLASS(reason, capture, refund, chargeback, loss, sale, sale_adjustment, claim,
                         payout, bank_return, release, advertising, withholding, refund_by_hand,
                         transfer, transfer_reversal, write_off, provider_fee, withdrawal,
-                        correction)
+                        correction, label, label_void)
 
 struct ledger_entry {
   account_kind account;
@@ -60,17 +63,21 @@ RESALEHUB_DESCRIBE(transaction, source, reason, at, currency, entries)
 std::vector<std::int64_t> split(std::int64_t amount, const std::vector<std::int64_t>& weights);
 
 /// The parts of a sale that remain after its refunds and chargebacks. `paid` +
-/// `marketplace_discount` = `earning` + `commission` + `buyer_fee`.
+/// `marketplace_discount` + `postage_debt` = `earning` + `fees()` + `postage_held` + `postage`.
 struct sale_shares {
   std::int64_t paid = 0;
   std::int64_t marketplace_discount = 0;
   std::int64_t earning = 0;
   std::int64_t commission = 0;
   std::int64_t buyer_fee = 0;
+  std::int64_t postage_held = 0;
+  std::int64_t postage = 0;
+  std::int64_t postage_debt = 0;  ///< the part of `postage` that the seller's balance pays
 
   std::int64_t fees() const { return commission + buyer_fee; }
 };
-RESALEHUB_DESCRIBE(sale_shares, paid, marketplace_discount, earning, commission, buyer_fee)
+RESALEHUB_DESCRIBE(sale_shares, paid, marketplace_discount, earning, commission, buyer_fee,
+                   postage_held, postage, postage_debt)
 
 /// The money of one order. Only `returned`, `is_undone`, `returned_buyer_fee` and `remaining`
 /// change after the sale.
@@ -86,7 +93,7 @@ struct sale {
   bool is_undone = false;
   std::int64_t buyer_fee = 0;           ///< a part of `paid`
   std::int64_t returned_buyer_fee = 0;  ///< a part of `returned`
-  /// The shares, if the order has computed them from its refunded parts.
+  /// The shares, if the order has computed them from its refunded parts or its labels.
   std::optional<sale_shares> remaining = {};
 };
 RESALEHUB_DESCRIBE(sale, payment, seller, paid, marketplace_discount, commission, returned,
@@ -122,6 +129,9 @@ void post_payment(std::vector<effect>& effects, const context& ctx, currency uni
 /// Posts the change of the sale of the order `ctx.self`. `before` is `sale{}` for a new order.
 void post_sale(std::vector<effect>& effects, const context& ctx, const sale& before,
                const sale& after);
+
+/// Posts the cost of the label of the shipment `ctx.self`, or with a negative cost its voiding.
+void post_label(std::vector<effect>& effects, const context& ctx, const money& cost);
 
 /// Posts one step of a payout. `step` is claim, release, transfer, transfer_reversal, payout or
 /// bank_return.

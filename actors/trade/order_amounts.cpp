@@ -42,7 +42,13 @@ line_discount discount_on(const details& sold, const sale_line& line) {
 }
 
 std::int64_t returned_amount(const state& s) {
-  return std::min(s.reported.refunded + s.reported.charged_back, s.details.total.amount);
+  const auto withheld = s.labels ? s.labels->withheld : 0;
+  return std::min(s.reported.refunded + s.reported.charged_back + withheld, s.details.total.amount);
+}
+
+std::int64_t withheld_postage(const state& s) {
+  return std::max<std::int64_t>(returned_amount(s) - s.reported.refunded - s.reported.charged_back,
+                                0);
 }
 
 std::int64_t buyer_fee_of(const std::vector<sale_line>& lines) {
@@ -132,7 +138,7 @@ totals_view totals_of(const state& s) {
           .discount = {items.amount + fee + sold.delivery_fee - sold.total.amount, unit},
           .shipping = {sold.delivery_fee, unit},
           .total = sold.total,
-          .refunded = {returned_amount(s), unit},
+          .refunded = {returned_amount(s) - withheld_postage(s), unit},
           .refundable = {refundable(s), unit},
           .buyer_fee = {fee, unit},
           .refundable_shipping = {refundable_shipping(s), unit}};

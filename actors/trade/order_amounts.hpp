@@ -18,8 +18,11 @@ std::int64_t buyer_fee_of(const std::vector<sale_line>& lines);
 std::int64_t paid_for_line(const details& sold, const sale_line& line);
 /// Returns what the lines and the delivery cost, which must be the order's total.
 std::int64_t total_by_lines(const details& sold);
-/// Returns what has reached the buyer by refunds and chargebacks.
+/// Returns what has reached the buyer by refunds and chargebacks, and the `withheld_postage`.
 std::int64_t returned_amount(const state& s);
+/// Returns the part of the buyer's refunds that has paid for return labels. A chargeback can take
+/// it back.
+std::int64_t withheld_postage(const state& s);
 /// Returns the sum of the refunds that were requested and have not reached the buyer yet.
 std::int64_t pending_refunds(const state& s);
 std::int64_t refundable(const state& s);

@@ -111,6 +111,32 @@ std::int64_t returned_buyer_fee(const state& s, const std::vector<sale_line>& li
                            s.details.total.amount - paid_for_refunded);
 }
 
+/// Moves the postage out of the earning. A used label costs the delivery fee whatever is refunded
+/// later; otherwise two people could send parcels for free by refunding each order.
+void take_postage(ledger::sale_shares& shares, const state& s) {
+  const auto fee = s.details.delivery_fee;
+  const label_state none;
+  const auto& labels = s.labels ? *s.labels : none;
+  const auto pay = [&](bool may_owe) {
+    const auto covered = std::min(fee, shares.earning);
+    const auto debt = may_owe ? fee - covered : 0;
+    shares.earning -= covered;
+    shares.postage += covered + debt;
+    shares.postage_debt += debt;
+  };
+  const auto outbound = labels.links.find(0);
+  if (outbound != labels.links.end() && outbound->second.is_used()) {
+    pay(!outbound->second.was_undelivered);
+  } else if (!labels.is_sent_without_label) {
+    shares.postage_held = std::min(fee, shares.earning);
+    shares.earning -= shares.postage_held;
+  }
+  for (const auto& [number, link] : labels.links)
+    if (number > 0 && link.is_used() && !link.is_paid_by_buyer) pay(true);
+  shares.paid += withheld_postage(s);
+  shares.postage += withheld_postage(s);
+}
+
 }  // namespace
 
 ledger::sale sale_with_fees_of(const state& s, const std::vector<sale_line>& lines) {
@@ -124,8 +150,9 @@ ledger::sale sale_with_fees_of(const state& s, const std::vector<sale_line>& lin
       .commission = all.commission,
       .is_undone = s.phase == phase::cancelled || s.phase == phase::refunded,
       .buyer_fee = all.buyer_fee};
-  if (s.counts_parts) {
+  if (s.counts_parts || sold.label) {
     sale.remaining = shares_by_parts(s, lines);
+    if (sold.label) take_postage(*sale.remaining, s);
     sale.returned = sale.paid.amount - sale.remaining->paid;
     sale.returned_buyer_fee = all.buyer_fee - sale.remaining->buyer_fee;
   } else {

@@ -11,6 +11,7 @@
 #include "actors/money/payment_books.hpp"
 #include "actors/money/payout.hpp"
 #include "actors/promotion/campaign.hpp"
+#include "actors/shipping/shipment.hpp"
 #include "actors/trade/checkout.hpp"
 #include "actors/trade/offer.hpp"
 #include "actors/trade/order_amounts.hpp"
@@ -40,6 +41,7 @@ class market_checker final : public checker {
     if (when == pass::first) return;
     sums_.add_term({entity.id, source_exists}, 1);
     add_state(entity, &market_checker::add_order);
+    add_state(entity, &market_checker::add_shipment);
     add_state(entity, &market_checker::add_payment);
     add_state(entity, &market_checker::add_earning);
     add_state(entity, &market_checker::add_payout);
@@ -72,6 +74,13 @@ class market_checker final : public checker {
         case account_kind::commission:
           sums_.add_term({one.source, posted_commission, unit}, amount);
           break;
+        case account_kind::postage_held:
+          sums_.add_term({one.source, posted_held_postage, unit}, amount);
+          break;
+        case account_kind::postage:
+          sums_.add_term({one.source, posted_postage, unit}, amount);
+          break;
+        case account_kind::carrier: sums_.add_term({one.source, posted_label, unit}, amount); break;
         case account_kind::provider_fees:
         case account_kind::owner: break;
         case account_kind::seller:
@@ -118,7 +127,10 @@ class market_checker final : public checker {
                               .payouts = sums[account_kind::payout],
                               .commission = sums[account_kind::commission],
                               .provider_fees = sums[account_kind::provider_fees],
-                              .owner = sums[account_kind::owner]});
+                              .owner = sums[account_kind::owner],
+                              .postage_held = sums[account_kind::postage_held],
+                              .postage = sums[account_kind::postage],
+                              .carrier = sums[account_kind::carrier]});
     return found;
   }
 
@@ -154,10 +166,11 @@ class market_checker final : public checker {
     const auto sale = order::sale_of(s);
     const auto shares = ledger::shares_of(sale);
     const auto unit = sale.paid.currency.text();
-    sums_.add_claim({id, posted_earning, unit}, shares.earning);
+    sums_.add_claim({id, posted_earning, unit}, shares.earning - shares.postage_debt);
     sums_.add_claim({id, posted_commission, unit}, shares.fees() - shares.marketplace_discount);
     expect(invariant::orders_paid, id, "the total", sale.paid.amount,
            order::total_by_lines(s.details));
+    if (s.details.label) add_labels_of_order(id, s, shares);
 
     const auto earned = earning::derive_id(sale.seller, id);
     sums_.add_claim({earned, booked_earning}, shares.earning, {id, earned});
@@ -178,6 +191,33 @@ class market_checker final : public checker {
                      line.item.quantity);
       sums_.involve(line.item.listing_id, id);
     }
+  }
+
+  void add_labels_of_order(const order_id& id, const order::state& s,
+                           const ledger::sale_shares& shares) {
+    const auto unit = s.details.total.currency.text();
+    sums_.add_claim({id, posted_postage, unit}, shares.postage);
+    sums_.add_claim({id, posted_held_postage, unit}, shares.postage_held);
+    if (!s.labels) return;
+    const bool has_ended = s.phase == order::phase::cancelled || s.phase == order::phase::refunded;
+    for (const auto& [number, link] : s.labels->links) {
+      const std::vector<entity_id> named{id, link.id};
+      sums_.add_term({shipment::derive_id(id, number), shipment_has_order}, 1);
+      sums_.add_claim({link.id, shipment_phase, std::string{name_of(link.reported.phase)}}, 1,
+                      named);
+      if (link.is_given_up || (has_ended && !link.is_used()))
+        sums_.add_claim({link.id, shipment_voided}, 1, named);
+    }
+  }
+
+  void add_shipment(const shipment_id& id, const shipment::state& s) {
+    if (s.phase == shipment::phase::absent) return;
+    const auto unit = s.details.currency.text();
+    sums_.add_claim({id, posted_label, unit}, shipment::cost_of(s));
+    sums_.add_claim({id, posted_postage, unit}, -shipment::cost_of(s));
+    sums_.add_claim({id, shipment_has_order}, 1, {id, s.details.order});
+    sums_.add_term({id, shipment_phase, std::string{name_of(s.phase)}}, 1);
+    if (s.is_void_wanted) sums_.add_term({id, shipment_voided}, 1);
   }
 
   void add_payment(const payment_id& id, const payment::state& s) {

@@ -12,7 +12,7 @@ namespace resalehub::verify {
 
 BOOST_DEFINE_ENUM_CLASS(invariant, ledger_balanced, money_accounted, stock_accounted, orders_paid,
                         earnings_claimed_once, messages_dense, ratings_counted, projections_current,
-                        events_delivered, timers_punctual, refunds_attributed)
+                        events_delivered, timers_punctual, refunds_attributed, labels_matched)
 
 struct mismatch {
   verify::invariant invariant;
@@ -32,9 +32,12 @@ struct trial_balance {
   std::int64_t commission = 0;
   std::int64_t provider_fees = 0;
   std::int64_t owner = 0;
+  std::int64_t postage_held = 0;
+  std::int64_t postage = 0;
+  std::int64_t carrier = 0;
 };
 RESALEHUB_DESCRIBE(trial_balance, currency, provider, payments, sellers, payouts, commission,
-                   provider_fees, owner)
+                   provider_fees, owner, postage_held, postage, carrier)
 
 inline constexpr std::size_t reported_mismatches_max = 1000;
 

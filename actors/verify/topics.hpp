@@ -14,6 +14,12 @@ enum class topic : std::uint8_t {
   source_exists,
   posted_earning,
   posted_commission,
+  posted_postage,
+  posted_held_postage,
+  posted_label,
+  shipment_phase,
+  shipment_voided,
+  shipment_has_order,
   booked_earning,
   captured_share,
   posted_at_provider,
@@ -75,6 +81,17 @@ constexpr topic_rule rule_of(topic which) {
     case posted_earning: return {money_accounted, unchanged, sum_is_wrong, "the posted earning"};
     case posted_commission:
       return {money_accounted, unchanged, sum_is_wrong, "the posted commission"};
+    case posted_postage: return {money_accounted, unchanged, sum_is_wrong, "the posted postage"};
+    case posted_held_postage:
+      return {money_accounted, unchanged, sum_is_wrong, "the posted postage that is held"};
+    case posted_label:
+      return {money_accounted, unchanged, sum_is_wrong, "the posted cost of the label"};
+    case shipment_phase:
+      return {labels_matched, at_rest, text_only, "the shipment is not {}, as its order has it"};
+    case shipment_voided:
+      return {labels_matched, at_rest, text_only, "a label that is not needed was not voided"};
+    case shipment_has_order:
+      return {labels_matched, at_rest, text_only, "the order has not asked for this shipment"};
     case booked_earning: return {money_accounted, at_rest, sum_is_wrong, "the booked earning"};
     case captured_share: return {orders_paid, at_rest, sum_is_wrong, "the captured share"};
     case posted_at_provider:

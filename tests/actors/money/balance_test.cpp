@@ -51,6 +51,19 @@ TEST_CASE("the clicks until a payout are one of its items", "[ledger]") {
   CHECK(next_item() == -20);
 }
 
+TEST_CASE("postage is an item of the next payout, and can be undone", "[ledger]") {
+  const auto sale = nth<order_id>(1);
+  const auto label = nth<shipment_id>(1);
+  const auto rows = onboarded()
+                        .when(sale, charge_postage{label, {490, eur}})
+                        .then(booked{eur, {.available = -490}})
+                        .effects<store_row>();
+  CHECK(unpack_trusted<payout_item>(rows.at(0).value).source_id == label);
+  CHECK(rows.at(1).index == debts_index);
+  const auto owing = onboarded().after(sale, charge_postage{label, {490, eur}});
+  CHECK(owing.when(sale, charge_postage{label, {-490, eur}}).effects<erase_row>().size() == 1);
+}
+
 TEST_CASE("a hold delays payouts, also those of an operator", "[ledger]") {
   const auto end = noon + std::chrono::days{2};
   auto waiting = onboarded().after(earned, available(500)).after(ann, hold{end});

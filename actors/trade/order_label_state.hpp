@@ -1,0 +1,77 @@
+#pragma once
+/// The part of an order's state, commands and view that concerns its shipping labels. The rules are
+/// in order_labels.hpp. Values, any thread.
+
+#include <map>
+#include <optional>
+
+#include "actors/accounts/user.hpp"
+#include "actors/entity/ids.hpp"
+#include "actors/shipping/label_terms.hpp"
+#include "actors/shipping/shipment_report.hpp"
+#include "base/money.hpp"
+
+namespace resalehub::order {
+
+// -- state ----------------------------------------------------------------------------------------
+
+struct label_link {
+  shipment_id id;
+  shipment::report_shipment reported = {};
+  std::uint32_t attempts = 0;     ///< each but the latest has failed
+  bool is_given_up = false;       ///< the shipment was asked to void the label
+  bool is_followed = false;       ///< the items travel with this label, so its scans move the order
+  bool was_undelivered = false;   ///< the parcel has been lost or has come back
+  bool is_paid_by_buyer = false;  ///< of a return
+
+  bool is_used() const { return is_followed || shipment::is_scanned(reported.phase); }
+};
+struct label_state {
+  /// 0 is the label for the way to the buyer, and n that of the n-th approved return.
+  std::map<std::uint32_t, label_link> links = {};
+  bool is_sent_without_label = false;
+  std::int64_t withheld = 0;  ///< from the buyer's refunds, for return labels; in minor units
+};
+RESALEHUB_DESCRIBE(label_link, id, reported, attempts, is_given_up, is_followed, was_undelivered,
+                   is_paid_by_buyer)
+RESALEHUB_DESCRIBE(label_state, links, is_sent_without_label, withheld)
+
+// -- commands of people, and the event ------------------------------------------------------------
+
+struct label_body {
+  user::address from;
+};
+struct request_label {
+  label_body body;
+};
+struct cancel_label {};
+struct request_return_label {};
+using shipment::report_shipment;
+RESALEHUB_DESCRIBE(label_body, from)
+RESALEHUB_DESCRIBE(request_label, body)
+
+struct labels_changed {
+  label_state labels;
+};
+RESALEHUB_DESCRIBE(labels_changed, labels)
+
+// -- view -----------------------------------------------------------------------------------------
+
+struct label_view {
+  resalehub::shipment_id shipment_id;
+  shipment::phase status;
+};
+struct labels_view {
+  label_terms parcel;
+  money price;  ///< of each label: the delivery fee
+  std::optional<label_view> outbound = {};
+  std::optional<label_view> return_ = {};  ///< of the latest return
+  money withheld;                          ///< from the buyer's refunds, for return labels
+  /// What labels take from the earning, and what that does not cover. The buyer sees neither.
+  std::optional<money> postage = {};
+  std::optional<money> from_balance = {};
+};
+RESALEHUB_DESCRIBE(label_view, shipment_id, status)
+RESALEHUB_DESCRIBE(labels_view, parcel, price, outbound, return_, withheld, postage, from_balance)
+
+}  // namespace resalehub::order

@@ -1,0 +1,253 @@
+#include "actors/money/balance.hpp"
+#include "actors/shipping/shipment.hpp"
+#include "actors/trade/order_amounts.hpp"
+#include "tests/support/given.hpp"
+#include "tests/support/market_facts.hpp"
+
+namespace resalehub::order {
+
+using namespace given_words;
+DECLARE_RULES()
+
+namespace labelled {
+namespace {
+
+using ledger::account_kind;
+using stage = shipment::phase;
+
+const auto this_order = nth<order_id>(1);
+const auto its_payment = nth<payment_id>(1);
+const auto seller = nth<user_id>(1);
+const auto buyer = nth<user_id>(2);
+const user::address home{"Ann", "Hauptstraße 1", {}, "10115", "Berlin", "DE"};
+const request_label get_label{{home}};
+
+/// An order of two lamps at 1000, with 500 for the delivery and a commission of 10 %. It adds up
+/// what its decisions post and send.
+class sale_with_label {
+ public:
+  sale_with_label() {
+    const auto euros = *currency::from_text("EUR");
+    details sold{.payment = its_payment,
+                 .buyer = buyer,
+                 .seller = seller,
+                 .lines = {{1, {nth<listing_id>(1), seller, "Lamp", 2, {1000, euros}}}},
+                 .delivery_fee = 500,
+                 .address = home,
+                 .total = {2500, euros},
+                 .placed_at = noon,
+                 .terms = {.commission_bp = 1000}};
+    sold.label.emplace();
+    run(nth<checkout_id>(1), place{sold});
+  }
+
+  sale_with_label& run(const entity_id& caller, const command& c) {
+    const auto outcome = rules.when(caller, c);
+    REQUIRE(call_decide(rules.state(), c, rules.context_of(caller)).ok());
+    rules.after(caller, c);
+    for (const auto& row : outcome.effects<store_row>()) {
+      std::int64_t sum = 0;
+      for (const auto& entry : unpack_trusted<ledger::transaction>(row.value).entries) {
+        posted[entry.account] += entry.amount;
+        sum += entry.amount;
+      }
+      CHECK(sum == 0);
+    }
+    for (const auto& one : outcome.effects<send>()) {
+      if (std::variant<shipment::buy> sent; unpack(one.command, sent)) ++purchases;
+      if (std::variant<shipment::void_label> sent; unpack(one.command, sent)) ++voids;
+      if (std::variant<balance::charge_postage> sent; unpack(one.command, sent))
+        debt += std::get<0>(sent).cost.amount;
+      if (std::variant<payment::request_refund> sent; unpack(one.command, sent)) {
+        reported_.refunded += std::get<0>(sent).amount.amount;
+        reported_.refunds.insert(std::get<0>(sent).id);
+      }
+    }
+    return *this;
+  }
+  sale_with_label& report(stage now, std::uint32_t number = 0) {
+    return run(shipment::derive_id(this_order, number),
+               report_shipment{++reports_, now, "DHL", "0034"});
+  }
+  sale_with_label& deliver() {
+    return run(seller, get_label).report(stage::ready).report(stage::delivered);
+  }
+  sale_with_label& start_return(postage_payer payer, std::int64_t lamps) {
+    return run(buyer, request_return{{"Too dark", {{{"1", lamps}}}}})
+        .run(seller, approve_return{{.postage_paid_by = payer}})
+        .run(buyer, request_return_label{});
+  }
+  /// Lets the payment report that all refunds have arrived, and returns their sum.
+  std::int64_t settle(std::int64_t charged_back = 0) {
+    ++reported_.version;
+    reported_.charged_back = charged_back;
+    const auto sent = reported_;
+    run(its_payment, sent);
+    CHECK(posted[account_kind::payment] == sent.refunded + charged_back - 2500);
+    return sent.refunded;
+  }
+  phase status() const { return rules.state().phase; }
+
+  given<state, command, event, query> rules{this_order};
+  std::map<account_kind, std::int64_t> posted;
+  int purchases = 0;
+  int voids = 0;
+  std::int64_t debt = 0;
+
+ private:
+  report_payment reported_;
+  std::uint64_t reports_ = 0;
+};
+
+}  // namespace
+
+TEST_CASE("the postage is held until the label is scanned", "[order][label]") {
+  sale_with_label one;
+  CHECK(one.posted[account_kind::postage_held] == 500);
+  one.rules.when(buyer, get_label).refused(code::not_found);
+  one.run(seller, get_label).run(seller, get_label).report(stage::ready).run(seller, get_label);
+  CHECK((one.purchases == 1 && one.status() == phase::accepted));
+
+  one.rules.at(noon + std::chrono::days{2});
+  CHECK(one.report(stage::in_transit).status() == phase::shipped);
+  CHECK(one.rules.state().deadline == noon + std::chrono::days{30});
+  CHECK(one.rules.state().shipment == parcel{"DHL", "0034"});
+  CHECK((one.posted[account_kind::postage_held] == 0 && one.posted[account_kind::postage] == 500));
+  CHECK(one.posted[account_kind::seller] == 1800);
+  one.rules.when(seller, mark_delivered{}).refused(code::invalid_transition);
+  one.rules.when(seller, get_label).refused(code::invalid_transition);
+
+  CHECK(one.report(stage::delivered).status() == phase::delivered);
+  one.rules.when(shipment::derive_id(this_order, 0), report_shipment{1, stage::ready}).then();
+  one.rules.when(nth<shipment_id>(9), report_shipment{99, stage::returned}).then();
+}
+
+TEST_CASE("only a failed label can be asked for again", "[order][label]") {
+  sale_with_label one;
+  for (int n = 0; n < 10; ++n) one.run(seller, get_label).report(stage::failed);
+  CHECK(one.purchases == 10);
+  one.rules.when(seller, get_label).refused(code::invalid_transition);
+
+  sale_with_label voided;
+  voided.run(seller, get_label).run(seller, cancel_label{}).run(seller, cancel_label{});
+  CHECK(voided.voids == 1);
+  voided.report(stage::voided).rules.when(seller, get_label).refused(code::invalid_transition);
+}
+
+TEST_CASE("a seller who ships without the label gets the delivery fee", "[order][label]") {
+  CHECK(sale_with_label{}.run(seller, ship{{"UPS"}}).posted[account_kind::seller] == 2300);
+
+  sale_with_label one;
+  one.run(seller, get_label).report(stage::ready).run(seller, ship{{"UPS"}});
+  CHECK((one.voids == 1 && one.posted[account_kind::seller] == 2300));
+  // The label is used after all. It does not move the order, which has another parcel.
+  CHECK(one.report(stage::delivered).status() == phase::shipped);
+  CHECK(one.posted[account_kind::seller] == 1800);
+
+  sale_with_label same;
+  same.run(seller, get_label).report(stage::ready).run(seller, ship{{"DHL", "0034"}});
+  CHECK((same.voids == 0 && same.posted[account_kind::seller] == 1800));
+  CHECK(same.report(stage::delivered).status() == phase::delivered);
+}
+
+TEST_CASE("a cancellation voids the label, and the seller pays for a used one", "[order][label]") {
+  sale_with_label one;
+  one.run(seller, get_label).run(seller, cancel{});
+  CHECK((one.voids == 1 && one.settle() == 2500));
+  for (const auto& [account, sum] : one.posted) CHECK(sum == 0);
+  CHECK(one.report(stage::in_transit).status() == phase::cancelled);
+  CHECK((one.debt == 500 && one.posted[account_kind::seller] == -500));
+  CHECK(one.posted[account_kind::postage] == 500);
+}
+
+TEST_CASE("a refund or chargeback after the delivery leaves the postage paid", "[order][label]") {
+  sale_with_label refunded;
+  refunded.deliver().run(seller, refund{{.order_id = to_text(this_order)}});
+  CHECK((refunded.settle() == 2500 && refunded.debt == 500));
+
+  sale_with_label disputed;
+  disputed.deliver().settle(2500);
+  CHECK((disputed.debt == 500 && disputed.posted[account_kind::postage] == 500));
+  disputed.settle(0);
+  CHECK((disputed.debt == 0 && disputed.posted[account_kind::seller] == 1800));
+}
+
+TEST_CASE("a parcel that is lost or comes back is refunded at the market's cost",
+          "[order][label]") {
+  sale_with_label back;
+  CHECK(back.run(seller, get_label).report(stage::returned).status() == phase::cancelled);
+
+  sale_with_label lost;
+  lost.run(seller, get_label).report(stage::in_transit).report(stage::lost);
+  CHECK(view_of(lost.rules.state(), buyer).timers.at(0).type == milestone::cancelled);
+  auto found = lost;
+  const expire due{*lost.rules.state().deadline};
+  CHECK(lost.run(this_order, due).status() == phase::cancelled);
+  CHECK(found.report(stage::in_transit).run(this_order, due).status() == phase::received);
+
+  for (auto* one : {&back, &lost}) {
+    CHECK((one->settle() == 2500 && one->debt == 0));
+    for (const auto& [account, sum] : one->posted) CHECK(sum == 0);
+  }
+}
+
+TEST_CASE("a return label is paid from the buyer's refund, or by the seller", "[order][label]") {
+  const receive_return arrival{{.restock = true}};
+  sale_with_label by_buyer;
+  by_buyer.deliver().start_return(postage_payer::buyer, 1).run(buyer, request_return_label{});
+  CHECK(by_buyer.purchases == 2);
+  CHECK(by_buyer.report(stage::in_transit, 1).status() == phase::return_shipped);
+  CHECK(by_buyer.run(seller, arrival).settle() == 500);
+  CHECK(by_buyer.posted[account_kind::seller] == 900);
+  CHECK(by_buyer.posted[account_kind::postage] == 1000);
+  const auto shown = view_of(by_buyer.rules.state(), buyer);
+  CHECK((shown.totals.refunded.amount == 500 && shown.labels->withheld.amount == 500));
+  CHECK((shown.totals.refundable.amount == 1500 && !shown.labels->postage));
+
+  sale_with_label everything;
+  everything.deliver().start_return(postage_payer::buyer, 2).report(stage::delivered, 1);
+  CHECK(
+      (everything.run(seller, arrival).settle() == 2000 && everything.status() == phase::refunded));
+  CHECK(everything.settle(500) == 2000);  // the bank takes back what was withheld
+  CHECK(everything.posted[account_kind::postage] == 500);
+
+  sale_with_label by_seller;
+  by_seller.deliver().start_return(postage_payer::seller, 1).report(stage::in_transit, 1);
+  CHECK(by_seller.run(seller, arrival).settle() == 1000);
+  CHECK((by_seller.posted[account_kind::seller] == 400 && by_seller.debt == 0));
+
+  sale_with_label unused;
+  unused.deliver().start_return(postage_payer::buyer, 1).report(stage::ready, 1);
+  CHECK((unused.run(seller, arrival).settle() == 1000 && unused.voids == 1));
+}
+
+TEST_CASE("verify finds postage that is not posted and a label that is not voided", "[label]") {
+  sale_with_label one;
+  one.run(seller, get_label).report(stage::ready).run(seller, cancel{});
+  const auto id = shipment::derive_id(this_order, 0);
+  const auto euros = one.rules.state().details.total.currency;
+  shipment::state bought{.id = id,
+                         .details = {.order = this_order, .currency = euros},
+                         .phase = stage::ready,
+                         .rate = carrier_port::rate{"dhl", "DHL", {400, euros}},
+                         .label = shipment::label{}};
+  const auto findings = [&] {
+    verify::market_facts facts;
+    for (const auto when : {verify::pass::first, verify::pass::second}) {
+      facts.add_entity({.id = this_order, .state = packed(one.rules.state())}, when);
+      facts.add_entity({.id = bought.id, .state = packed(bought)}, when);
+    }
+    return to_json(verify::check_invariants(facts).violations);
+  };
+  using Catch::Contains;
+  CHECK_THAT(findings(), Contains("the posted postage that is held is 0, not 500") &&
+                             Contains("the posted cost of the label is 0, not 400") &&
+                             Contains("was not voided") && !Contains("has not asked"));
+  bought.is_void_wanted = true;
+  CHECK_THAT(findings(), !Contains("was not voided"));
+  bought.id = shipment::derive_id(this_order, 1);
+  CHECK_THAT(findings(), Contains("has not asked") && Contains("the shipment is not ready"));
+}
+
+}  // namespace labelled
+}  // namespace resalehub::order
