@@ -5,7 +5,8 @@
 // end the ledger must agree to the cent with what the providers have taken in and paid out.
 //
 // The workload "fees" does the same under changing fee rules (changing_fees.hpp), with shipping and
-// refunds of single pieces. The two have the same people, so a run has only one of them.
+// refunds of single pieces. The workload "labels" does it with shipping labels
+// (deals/parcel_labels.hpp). The three have the same people, so a run has only one of them.
 
 #include <deque>
 
@@ -17,10 +18,11 @@
 #include "actors/ports/sandbox_payout.hpp"
 #include "actors/trade/checkout.hpp"
 #include "actors/trade/dispute.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order_amounts.hpp"
 #include "base/json.hpp"
 #include "tests/simulation/workloads/changing_fees.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
+#include "tests/simulation/workloads/deals/parcel_labels.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 #include "tests/support/market_facts.hpp"
 
@@ -32,6 +34,7 @@ class history_workload final : public client_workload {
   history_workload(simulated_cluster& cluster, const std::string& name)
       : client_workload(cluster, {.name = name, .pause_ms = 1000, .actions_max = 4}) {
     if (name == "fees") fees_.emplace(cluster, currencies_);
+    if (name == "labels") labels_.emplace(cluster);
   }
 
   void stop() override {
@@ -55,6 +58,7 @@ class history_workload final : public client_workload {
             {{"A thing", "", "shop", listing::condition::good, quote.unit_price}, 1000},
             {seller, true}};
         if (fees_) fees_->describe(quote, what.body.details);
+        if (labels_) labels_->describe(quote, what.body.details);
         setup.push_back(step(quote.listing_id, seller, what));
         setup.push_back(step(quote.listing_id, seller, listing::publish{}));
         quotes_[unit].push_back(quote);
@@ -151,6 +155,12 @@ class history_workload final : public client_workload {
                           checkout::complete{"pm_sandbox_" + std::string{resalehub::name_of(how)},
                                              2 * some_seconds()});
     if (fees_) fees_->read_cards(id, wanted);
+    if (labels_) {
+      wanted.delivery = {.address = address_};
+      wanted.sells_labels = true;
+      wanted.terms.ship_ms *= 2;
+      wanted.terms.return_ms *= 3;
+    }
     script before_paying{step(id, buyer, wanted)};
     if (fees_) before_paying.push_back(step(id, buyer, checkout::update{{.address = address_}}));
     play(before_paying, [=, this] {
@@ -169,7 +179,10 @@ class history_workload final : public client_workload {
     send(query_of<order::query>(id, buyer, order::read{}), [=, this](const client_response& read) {
       if (!read || !*read) return;
       const auto placed = *decode_any_format<order::view>((*read)->bytes);
-      play(life_of(placed), [] {});
+      play(labels_ && !one_in(6) ? labels_->life_of(placed) : life_of(placed), [] {});
+      if (labels_)
+        cluster_.time().after(random_.exponential(700) * millisecond_ns,
+                              [=, this] { play(labels_->rivals_of(placed), [] {}); });
       // Without a webhook, nobody learns what the provider does by itself.
       const bool may_provider_act = how != sandbox_charge::behaviour::lost_webhook;
       for (auto count = random_.below(4); count > 0; --count)
@@ -221,7 +234,7 @@ class history_workload final : public client_workload {
     using enum sandbox_bank::behaviour;
     using enum psp::chargeback_status;
     const auto charge = sandbox_charge::derive_id(to_text(*o.payment_id));
-    if (fees_ && one_in(2)) {
+    if ((fees_ || labels_) && one_in(2)) {
       order::refund part{{.order_id = to_text(o.id)}};
       if (one_in(3)) part.body.shipping = o.totals.shipping;
       if (!part.body.shipping || one_in(2)) part.body.lines = some_piece_of(o);
@@ -364,12 +377,13 @@ class history_workload final : public client_workload {
       ends["disputes"] += s.disputes.size();
       ends["returns"] += s.latest_return.has_value();
       if (s.reported.is_chargeback_open || s.reported.is_under_inquiry) return true;
-      if (sale.is_undone) return sale.returned == sale.paid.amount;
+      if (sale.is_undone) return sale.returned + order::withheld_postage(s) == sale.paid.amount;
       return s.phase == order::phase::completed || s.phase == order::phase::closed;
     } else if (balance_id::has_same_kind(id)) {
       for (const auto& one : state_in<balance::state>(entity).currencies)
         if (one.sums.available > 0) return false;
-    } else if (!checkout_id::has_same_kind(id) && !charge_id::has_same_kind(id)) {
+    } else if (!checkout_id::has_same_kind(id) && !charge_id::has_same_kind(id) &&
+               !shipment_id::has_same_kind(id) && !sandbox_carrier::parcel_id::has_same_kind(id)) {
       return true;
     }
     return !entity.is_busy;
@@ -404,6 +418,10 @@ class history_workload final : public client_workload {
     if (cluster_.first_violation()) return {};
     const auto found = verify::check_invariants(reader->facts());
     auto unresolved = judge(found);
+    for (const auto& one : labels_ ? labels_->check_carrier(reader->facts()) : script{}) {
+      response_of(1, one);
+      unresolved = "the carrier is still voiding labels";
+    }
     std::map<std::string, std::uint64_t> ends;
     for (const auto& [id, one] : reader->facts().entities)
       if (is_ours(id) && !bring_to_rest(one.audit, ends))
@@ -442,6 +460,7 @@ class history_workload final : public client_workload {
                to_json(books);
     }
     if (fees_) fees_->check_orders(reader->facts());
+    if (labels_) labels_->check_postage(reader->facts());
     for (const auto& [what, count] : ends) cluster_.counts()["histories: " + what] += count;
     return {};
   }
@@ -460,12 +479,17 @@ class history_workload final : public client_workload {
                                .city = "Zürich",
                                .country = "CH"};
   std::optional<changing_fees> fees_;
+  std::optional<parcel_labels> labels_;
 };
 
 }  // namespace
 
 std::unique_ptr<workload> make_history_workload(simulated_cluster& cluster) {
   return std::make_unique<history_workload>(cluster, "histories");
+}
+
+std::unique_ptr<workload> make_label_workload(simulated_cluster& cluster) {
+  return std::make_unique<history_workload>(cluster, "labels");
 }
 
 std::unique_ptr<workload> make_fee_workload(simulated_cluster& cluster) {
