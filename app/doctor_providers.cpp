@@ -3,10 +3,12 @@
 #include <future>
 
 #include "base/text.hpp"
+#include "config/carrier_choice.hpp"
 #include "gateway/auth/digest.hpp"
 #include "gateway/providers/http_client.hpp"
 #include "gateway/providers/messaging_drivers.hpp"
 #include "gateway/providers/s3_bucket.hpp"
+#include "gateway/providers/sendcloud/provider.hpp"
 #include "gateway/providers/test_mail.hpp"
 
 namespace resalehub {
@@ -102,13 +104,17 @@ void try_providers(const options& set, const std::string& mail_to, const clock_p
                       clock};
   try_mail(set, mail_to, clock, entropy, out);
   try_bucket(set, client, clock, entropy, out);
+  const provider_parts parts{.client = client, .clock = clock, .bank_key = {}, .count_nodes = [] {
+                               return 1U;
+                             }};
+  if (carrier_of(set) == "sendcloud" && !sendcloud::check_options(set))
+    sendcloud::try_out(set, parts, out);
   const auto provider = load_payment_provider(set);
   if (!provider) return;
   if (!*provider)
     return out.recommend(*set.payments_provider == "none", "payments: " + *set.payments_provider,
                          "Set payments.provider to try a real one.");
-  (*provider)->try_out(
-      {.client = client, .clock = clock, .bank_key = {}, .count_nodes = [] { return 1U; }}, out);
+  (*provider)->try_out(parts, out);
 }
 
 }  // namespace resalehub

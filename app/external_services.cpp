@@ -3,22 +3,26 @@
 #include <atomic>
 #include <utility>
 
+#include "actors/ports/carrier.hpp"
 #include "actors/ports/payout.hpp"
 #include "actors/ports/picture_download.hpp"
 #include "actors/ports/psp.hpp"
 #include "actors/ports/webhook.hpp"
 #include "actors/runtime/ports/sandbox_ports.hpp"
 #include "app/backup/money_pause.hpp"
+#include "config/carrier_choice.hpp"
 #include "gateway/gateway.hpp"
 #include "gateway/providers/s3_bucket.hpp"
+#include "gateway/providers/sandbox_post/port.hpp"
 #include "gateway/providers/webhook_sender.hpp"
 
 namespace resalehub {
 namespace {
 
-/// `start` or `start_picture_downloads` attaches a driver to each of these.
+/// `start` or `connect_gateway` attaches a driver to each of these that is in use.
 constexpr std::string_view external_port_names[] = {
     bucket_port,
+    carrier_port::name,
     payout_port::name,
     picture_download::port,
     psp::port,
@@ -32,15 +36,15 @@ constexpr std::string_view external_port_names[] = {
 
 void external_services::start(entity_router& entities, const cluster_admin& cluster,
                               const secret_key& cluster_secret) {
+  const auto count_nodes = [&cluster] {
+    const auto view = cluster.local_view();
+    std::size_t count = 1;
+    for (const auto& other : view->connected) count += other.second ? 1 : 0;
+    return count;
+  };
   provider_ = *load_payment_provider(options_);
   provider_ports money_ports;
   if (provider_) {
-    const auto count_nodes = [&cluster] {
-      const auto view = cluster.local_view();
-      std::size_t count = 1;
-      for (const auto& other : view->connected) count += other.second ? 1 : 0;
-      return count;
-    };
     money_ports = provider_->start({.client = add_client(),
                                     .clock = clock_,
                                     .bank_key = derive_secrets(cluster_secret).bank,
@@ -51,6 +55,15 @@ void external_services::start(entity_router& entities, const cluster_admin& clus
   }
   attach(psp::port, pause_refunds_after_restore(std::move(money_ports.payments), cluster));
   attach(payout_port::name, pause_payouts_after_restore(std::move(money_ports.payouts), cluster));
+  if (carrier_of(options_) == "sandbox") {
+    attach(carrier_port::name, sandbox_post::make_port(entities));
+  } else if (carrier_of(options_) == "sendcloud") {
+    auto driver = sendcloud::make_driver(
+        options_,
+        {.client = add_client(), .clock = clock_, .bank_key = {}, .count_nodes = count_nodes});
+    sendcloud_ = driver.get();
+    attach(carrier_port::name, std::move(driver));
+  }
   if (!options_.s3_url->empty()) {
     bucket_ = make_s3_bucket(options_, add_client(), clock_, *options_.limits_request_deadline_ms);
     attach(bucket_port, make_bucket_port(*bucket_));
@@ -71,15 +84,10 @@ void external_services::start(entity_router& entities, const cluster_admin& clus
   }
 }
 
-void external_services::start_picture_downloads(gateway& receiver) {
+void external_services::connect_gateway(gateway& receiver) {
+  messaging_.start(receiver.make_fact_finder());
   attach(picture_download::port, receiver.make_picture_download_port(std::bind_front(
                                      &async_client::send, &add_client_for_customers())));
-}
-
-void external_services::add_provider_to(gateway_options& settings) const {
-  if (!provider_) return;
-  settings.psp_webhooks = provider_->webhook_reader();
-  settings.payment_form = provider_->form();
 }
 
 std::vector<money> external_services::charge_minimums() const {
@@ -122,6 +130,14 @@ external_services::external_services(const options& set, clock_port& clock, entr
 
 external_services::~external_services() { stop(); }
 
+void external_services::add_provider_to(gateway_options& settings) const {
+  if (carrier_of(options_) != "none") settings.carrier = ports_.at(carrier_port::name).get();
+  if (sendcloud_ != nullptr) settings.carrier_webhooks = sendcloud::make_webhook_reader(options_);
+  if (!provider_) return;
+  settings.psp_webhooks = provider_->webhook_reader();
+  settings.payment_form = provider_->form();
+}
+
 std::map<std::string, external_port*> external_services::ports() const {
   std::map<std::string, external_port*> all;
   for (const auto& [name, port] : ports_) all.emplace(name, port.get());
@@ -130,6 +146,7 @@ std::map<std::string, external_port*> external_services::ports() const {
 
 void external_services::stop() {
   if (provider_) provider_->stop();
+  if (sendcloud_ != nullptr) sendcloud_->stop();
   messaging_.stop();
   for (const auto& client : clients_) client->stop();
 }

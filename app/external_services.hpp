@@ -19,6 +19,7 @@
 #include "gateway/providers/async_client.hpp"
 #include "gateway/providers/messaging_drivers.hpp"
 #include "gateway/providers/payment_provider.hpp"
+#include "gateway/providers/sendcloud/provider.hpp"
 
 namespace resalehub {
 
@@ -35,9 +36,10 @@ class external_services {
   /// Creates the drivers. The options must have passed `check_start`.
   void start(entity_router& entities, const cluster_admin& cluster,
              const secret_key& cluster_secret);
-  /// Creates the driver that downloads the pictures of imports. The gateway stores them.
-  void start_picture_downloads(gateway& receiver);
-  /// Sets the payment provider's webhook reader and payment form, after `start`.
+  /// Starts the drivers that need the gateway: it stores the downloaded pictures of imports, and
+  /// looks up the names and pictures for messages.
+  void connect_gateway(gateway& receiver);
+  /// Sets the carrier, the providers' webhook readers and the payment form, after `start`.
   void add_provider_to(gateway_options& settings) const;
   /// Returns the payment provider's smallest charges after `start`; none for the sandbox.
   std::vector<money> charge_minimums() const;
@@ -62,6 +64,7 @@ class external_services {
   clock_port& clock_;
   messaging_drivers messaging_;
   std::shared_ptr<payment_provider> provider_;  ///< null for the sandbox
+  sendcloud::driver* sendcloud_ = nullptr;  ///< owned by its port; null if it is not the carrier
   std::vector<std::unique_ptr<async_client>> clients_;
   std::unique_ptr<object_bucket> bucket_;
   std::map<std::string_view, std::unique_ptr<port_forwarder>> ports_;

@@ -398,6 +398,12 @@ struct options {
       30,
       {1, 100'000'000},
       "Files of listings that one seller may import in an hour. More are refused with 429."};
+  option<std::int64_t> limits_carrier_requests_per_min{
+      all,
+      "limits.carrier_requests_per_min",
+      30,
+      {1, no_limit},
+      "Searches for pick-up points and downloads of labels of one person in a minute."};
   option<std::int64_t> limits_rooms_per_h{
       all,
       "limits.rooms_per_h",
@@ -788,6 +794,43 @@ struct options {
   option<std::string> payments_sandbox_webhook_secret{
       all, "payments.sandbox_webhook_secret", "",
       "Key with which requests to /v1/hooks/psp/sandbox are signed. Empty: all are refused."};
+  option<std::string> shipping_carrier{
+      all,
+      "shipping.carrier",
+      "auto",
+      {"auto", "sandbox", "sendcloud", "none"},
+      "Provider of shipping labels. auto: the sandbox if payments.provider is the sandbox, "
+      "otherwise none. Use the same on all nodes."};
+  option<std::string> sendcloud_public_key{all, "sendcloud.public_key", "",
+                                           "Public key of your API integration at Sendcloud."};
+  option<std::string> sendcloud_secret{all, "sendcloud.secret", "",
+                                       "Secret key of that integration."};
+  option<std::string> sendcloud_webhook_secret{
+      all, "sendcloud.webhook_secret", "",
+      "Webhook signature key of that integration. Empty: sendcloud.secret signs the webhooks."};
+  option<std::vector<std::string>> sendcloud_carriers{
+      all,
+      "sendcloud.carriers",
+      {},
+      "Codes of the carriers whose labels are bought, such as dhl_de. Empty: all of the account."};
+  option<std::int64_t> sendcloud_writes_per_min{
+      all,
+      "sendcloud.writes_per_min",
+      90,
+      {1, 100'000},
+      "Requests other than GET that all nodes together send to Sendcloud in a minute. They send "
+      "ten times as many GET requests. Further ones wait."};
+  option<std::string> sendcloud_url{all, "sendcloud.url", "https://panel.sendcloud.sc/api/v3",
+                                    "Address of Sendcloud's API."};
+  option<std::string> sendcloud_points_url{all, "sendcloud.points_url",
+                                           "https://servicepoints.sendcloud.sc/api/v2",
+                                           "Address of Sendcloud's API for pick-up points."};
+  option<milliseconds> sendcloud_timeout_ms{
+      all,
+      "sendcloud.timeout_ms",
+      30'000,
+      {10, 120'000},
+      "How long a request to Sendcloud may take. Afterwards it is repeated."};
   option<milliseconds> offers_response_ms{all,
                                           "offers.response_ms",
                                           172'800'000,

@@ -22,6 +22,7 @@ using checkout_id = id<kind_prefix{"chk"}.packed>;
 using order_group_id = id<kind_prefix{"grp"}.packed>;
 using order_id = id<kind_prefix{"ord"}.packed>;
 using dispute_id = id<kind_prefix{"dsp"}.packed>;
+using shipment_id = id<kind_prefix{"shp"}.packed>;
 using earning_id = id<kind_prefix{"ern"}.packed>;
 using balance_id = id<kind_prefix{"bal"}.packed>;
 using payout_account_id = id<kind_prefix{"pacc"}.packed>;

@@ -21,7 +21,8 @@ bool is_trade_kind(kind_prefix prefix) {
       "approval",       "balance", "bank_account",   "campaign",       "cart",
       "checkout",       "coupon",  "coupon_counter", "dispute",        "earning",
       "offer",          "order",   "payment",        "payout",         "payout_account",
-      "provider_event", "review",  "sandbox_bank",   "sandbox_charge", "books"};
+      "provider_event", "review",  "sandbox_bank",   "sandbox_charge", "sandbox_carrier",
+      "shipment",       "books"};
   const auto* kind = find_entity_kind(prefix);
   return kind != nullptr && names.contains(kind->name);
 }
@@ -53,9 +54,11 @@ bool is_trade_index_row(std::string_view key) {
                                                 "reviews",
                                                 "sales",
                                                 "stuck_payouts",
+                                                "stuck_shipments",
                                                 "debts",
                                                 "declines",
                                                 "provider_accounts",
+                                                "sandbox_parcels",
                                                 "sandbox_statement",
                                                 "statement"};
   const auto rest = key.substr(sizeof(keys::partition_number));

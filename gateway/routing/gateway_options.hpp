@@ -19,6 +19,7 @@
 
 namespace resalehub {
 
+class external_port;
 struct message_renderer;
 
 /// What the shop's pages need to show the payment provider's form. Empty if there is none.
@@ -49,6 +50,8 @@ struct gateway_options {
   rate_rules rates;
   psp::webhook_reader psp_webhooks;
   resalehub::payment_form payment_form = {};
+  external_port* carrier = nullptr;  ///< null if the market sells no labels
+  psp::webhook_reader carrier_webhooks = {};
 
   std::vector<std::string> origins;  ///< web sites that may call the API besides the host
   std::size_t subscriptions_max;

@@ -10,6 +10,7 @@
 #include "storage/file_keys.hpp"
 #include "storage/storage_failure.hpp"
 #include "tests/simulation/workloads/broken_picture_port.hpp"
+#include "tests/simulation/workloads/deals/parcel_labels.hpp"
 #include "tests/simulation/workloads/flaky_payment_port.hpp"
 
 namespace resalehub::simulation {
@@ -75,8 +76,12 @@ process::process(const process_environment& environment, const process_machine& 
   install_storage_failure_handler();
   const process_scope scope(*this);
   ++persisted_.incarnation;
-  if (environment.has_settings)
-    settings_ = std::make_unique<market::settings_copy>(market::default_settings());
+  if (environment.has_settings) {
+    auto defaults = market::default_settings();
+    defaults.delivery = simulated_delivery_table();
+    defaults.categories.emplace_back().id = "shop";  // that of most workloads' listings
+    settings_ = std::make_unique<market::settings_copy>(std::move(defaults));
+  }
   open_stores(environment);
   if (!failure_.empty()) return;
   links_ = std::make_unique<simulated_links>(
@@ -151,6 +156,12 @@ void process::open_payment(const process_environment& environment) {
         std::move(payout_), environment.time,
         random_stream(environment.seed, provider_stream + "/payout"));
   external_ports["payout"] = payout_.get();
+  carrier_ = make_sandbox_carrier_port(*own_router_);
+  if (random_stream(environment.seed, "carrier").chance(half_per_million))
+    carrier_ = std::make_unique<flaky_payment_port>(
+        std::move(carrier_), environment.time,
+        random_stream(environment.seed, provider_stream + "/carrier"));
+  external_ports["carrier"] = carrier_.get();
 }
 
 node_actors_ports process::ports_for(const process_environment& environment) {

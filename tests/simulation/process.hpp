@@ -133,6 +133,7 @@ class process {
   std::unique_ptr<external_port> messaging_;
   std::unique_ptr<external_port> payment_;
   std::unique_ptr<external_port> payout_;
+  std::unique_ptr<external_port> carrier_;
   std::unique_ptr<external_port> pictures_;
   std::unique_ptr<node_actors> actors_;
 };

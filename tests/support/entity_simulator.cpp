@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/entity_kinds.hpp"
+#include "actors/ports/sandbox_carrier.hpp"
 #include "actors/ports/sandbox_payment.hpp"
 #include "actors/ports/sandbox_payout.hpp"
 #include "base/check.hpp"
@@ -128,6 +129,10 @@ void entity_simulator::carry_out(const entity_id& self, effect& e) {
     const auto call = sandbox_bank::command_for_call(p->key, p->request);
     deliveries_.push_back(
         {call.to, runtime_caller, call.command, random_request_id(), self, p->tag});
+  } else if (auto* l = std::get_if<call_port>(&e); l && l->port == carrier_port::name) {
+    const auto call = sandbox_carrier::command_for_call(l->key, l->request);
+    deliveries_.push_back(
+        {call.to, runtime_caller, call.command, random_request_id(), self, l->tag});
   } else if (auto* c = std::get_if<call_port>(&e)) {
     deliveries_.push_back({sandbox_charge::derive_id(c->key), runtime_caller, c->request,
                            random_request_id(), self, c->tag});

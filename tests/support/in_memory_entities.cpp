@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/entity_kinds.hpp"
+#include "actors/ports/sandbox_carrier.hpp"
 #include "actors/ports/sandbox_outbox.hpp"
 #include "actors/ports/sandbox_payment.hpp"
 #include "actors/ports/sandbox_payout.hpp"
@@ -129,6 +130,10 @@ void in_memory_entities::carry_out(const entity_id& self, std::vector<effect>& e
     } else if (auto* pay = std::get_if<call_port>(&one); pay && pay->port == payout_port::name) {
       const auto bank = sandbox_bank::command_for_call(pay->key, pay->request);
       outbox_.push_back({self, {bank.to, bank.command, pay->tag}, request, true});
+    } else if (auto* ship = std::get_if<call_port>(&one);
+               ship && ship->port == carrier_port::name) {
+      const auto parcel = sandbox_carrier::command_for_call(ship->key, ship->request);
+      outbox_.push_back({self, {parcel.to, parcel.command, ship->tag}, request, true});
     } else if (auto* mail = std::get_if<call_port>(&one);
                mail && enum_from_name<messaging::channel>(mail->port)) {
       outbox_.push_back(

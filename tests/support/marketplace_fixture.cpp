@@ -21,6 +21,8 @@ marketplace_fixture::marketplace_fixture(simulated_node_options options,
   for (const auto* name : {"email", "sms", "push"}) node.external_ports[name] = messaging_.get();
   payout_ = make_sandbox_payout_port(node);
   node.external_ports["payout"] = payout_.get();
+  carrier_ = make_sandbox_carrier_port(node);
+  node.external_ports["carrier"] = carrier_.get();
   node.start();
 }
 

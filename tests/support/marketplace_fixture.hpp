@@ -73,6 +73,7 @@ class marketplace_fixture {
   std::unique_ptr<external_port> messaging_;
   std::unique_ptr<external_port> payment_;
   std::unique_ptr<external_port> payout_;
+  std::unique_ptr<external_port> carrier_;
   scripted_port webhook_receiver_;
   int made_ = 0;
 };

@@ -9,6 +9,7 @@ from harness.advertising import advertise, send_file
 from harness.client import Client, fresh_key
 from harness.document import PROBLEM, document_of
 from harness.node import Node
+from harness.parcels import Parcel
 from harness.payouts import earn, onboard, pay_out
 from harness.samples import of_wrong_type, out_of_bounds, sample, sample_object, with_field
 from harness.shims import ShiftedClock
@@ -145,7 +146,9 @@ def test_other_users_resources_are_not_found(prober, market, roles):
     refund = owner.api.post_with_key("/v1/refunds", {"order_id": paid["order_ids"][0]}).expect(201)
     onboard(owner)
     earn(owner, bea)
+    parcel = Parcel(owner, bea).request_label().wait_for("ready")
     foreign = {
+        "sandbox": parcel, "shipments": parcel,
         "payouts": {"id": pay_out(owner)["id"]},
         "payments": {"id": paid["payment_id"]},
         "refunds": {"id": refund["id"]},
