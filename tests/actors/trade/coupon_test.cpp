@@ -1,6 +1,6 @@
-#include "actors/trade/coupon.hpp"
+#include "actors/trade/coupons/coupon.hpp"
 
-#include "actors/trade/coupon_uses.hpp"
+#include "actors/trade/coupons/coupon_uses.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 
