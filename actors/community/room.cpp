@@ -14,10 +14,6 @@
 
 namespace resalehub::room {
 
-room_id derive_id(const user_id& buyer, const entity_id& about, market_parts parts) {
-  return {parts.chat_slot(buyer.slot), derive_ulid("room", to_text(buyer), to_text(about))};
-}
-
 std::string messages_index(const room_id& room) { return "messages/" + to_text(room); }
 
 std::string channel_name(const room_id& room) { return "room:" + to_text(room); }
@@ -54,6 +50,8 @@ namespace {
 constexpr auto table = make_state_machine<phase>({
     {phase::absent, action<open>, role::buyer, phase::open},
     {phase::absent, action<open>, role::seller, phase::open},
+    {phase::absent, action<link_deal>, role::saga, phase::open},
+    {phase::open, action<link_deal>, role::saga, phase::open},
     {phase::open, action<post>, role::member, phase::open},
     {phase::open, action<mark_read>, role::member, phase::open},
     {phase::open, action<change_message>, role::member, phase::open},
@@ -72,7 +70,8 @@ bool is_blocked(const state& s) { return s.buyer_position.blocks || s.seller_pos
 problem blocked_room_problem() { return {code::user_blocked, "one of you has blocked the other"}; }
 
 instant updated_at(const state& s) {
-  return s.last_message ? s.last_message->created_at : s.opened_at;
+  const auto written_at = s.last_message ? s.last_message->created_at : s.opened_at;
+  return s.deals ? std::max(written_at, s.deals->offer_at) : written_at;
 }
 
 std::vector<user_id> members_of(const state& s) { return {s.subject.buyer, s.subject.seller}; }
@@ -127,8 +126,9 @@ decision<event> with_member_notifications(const state& s, decision<event> d,
 
 decision_result handle(const state& s, const open& c, const context& ctx) {
   if (s.phase != phase::absent) {
-    if (is_member(s, ctx.caller)) return decision<event>{};
-    return entity_not_found();
+    if (!is_member(s, ctx.caller)) return entity_not_found();
+    if (!s.awaits_open || s.last_seq > 0) return decision<event>{};
+    return decision<event>{.events = {awaits_open_set{false}}, .reply = {.created = true}};
   }
   const auto& [listing, order, buyer, seller] = c.subject;
   const bool is_buyer = ctx.caller == buyer;
@@ -145,6 +145,34 @@ decision_result handle(const state& s, const open& c, const context& ctx) {
   state after = s;
   room::apply(after, d.events.front());
   push_change_notice(members_of(after), {.room_id = after.id, .last_seq = 0}, d.effects);
+  report_to_room_lists(members_of(after), after, d.effects);
+  return d;
+}
+
+decision_result handle(const state& s, const link_deal& c, const context& ctx) {
+  TRY_VOID(table.next(s.phase, c, role::saga));
+  const subject about{.listing = c.listing, .buyer = c.buyer, .seller = c.seller};
+  const bool is_new = s.phase == phase::absent;
+  if (ctx.self != derive_id(c.buyer, c.listing, ctx.parts) || c.buyer == c.seller ||
+      (!is_new && s.subject.seller != c.seller))
+    return entity_not_found();
+  decision<event> d{.reply = empty_reply()};
+  if (is_new)
+    d.events = {opened{.id = room_id{ctx.self}, .subject = about, .at = ctx.now},
+                awaits_open_set{true}};
+  const auto known = s.deals.value_or(linked_deals{});
+  if (c.order && std::ranges::count(known.orders, *c.order) == 0)
+    d.events.push_back(order_linked{*c.order});
+  if (offer_id::has_same_kind(ctx.caller)) {
+    const offer_id offer{ctx.caller};
+    if (c.at > known.offer_at || std::ranges::count(known.offers, offer) == 0)
+      d.events.push_back(offer_linked{.offer = offer, .at = c.at});
+  }
+  if (d.events.empty()) return d;
+  // An offer has only a few steps, so each is reported at once.
+  state after = s;
+  for (const auto& e : d.events) room::apply(after, e);
+  push_change_notice(members_of(after), {.room_id = after.id, .last_seq = s.last_seq}, d.effects);
   report_to_room_lists(members_of(after), after, d.effects);
   return d;
 }
@@ -319,6 +347,7 @@ bool may_send_room_command(const state& s, const context& ctx) {
 RESALEHUB_SENDERS(sent<open, post, mark_read, change_message, mute, archive>{sent_by::person},
                   sent<set_block>{sent_by::entity<room_list::room_list_id> | sent_by::person},
                   sent<standing_notice>{sent_by::entity<room_list::room_list_id>},
+                  sent<link_deal>{sent_by::entity<offer_id> | sent_by::gateway},
                   sent<moderation::verdict>{sent_by::entity<moderation::case_id>},
                   sent<report, erase_person>{sent_by::self})
 
@@ -336,25 +365,32 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 view view_of(const state& s, const entity_id& viewer) {
   const auto& position = reading_position_of(s, viewer);
   const auto& other = viewer == s.subject.buyer ? s.seller_position : s.buyer_position;
-  return {.id = s.id,
-          .participants = {s.subject.buyer, s.subject.seller},
-          .people = {{.id = s.subject.buyer}, {.id = s.subject.seller}},
-          .context = {.listing_id = s.subject.listing, .order_id = s.subject.order},
-          .last_message = s.last_message,
-          .last_seq = s.last_seq,
-          .read_seq = position.read_seq,
-          .unread = position.count_unread(),
-          .muted = position.muted,
-          .archived = position.archived,
-          .blocked = is_blocked(s),
-          .updated_at = updated_at(s),
-          .version = s.version,
-          .partner_restricted = other.standing.is_restricted};
+  view shown{.id = s.id,
+             .participants = {s.subject.buyer, s.subject.seller},
+             .people = {{.id = s.subject.buyer}, {.id = s.subject.seller}},
+             .context = {.listing_id = s.subject.listing, .order_id = s.subject.order},
+             .last_message = s.last_message,
+             .last_seq = s.last_seq,
+             .read_seq = position.read_seq,
+             .unread = position.count_unread(),
+             .muted = position.muted,
+             .archived = position.archived,
+             .blocked = is_blocked(s),
+             .updated_at = updated_at(s),
+             .version = s.version,
+             .partner_restricted = other.standing.is_restricted};
+  if (s.deals && !s.deals->offers.empty()) shown.latest_offer_id = s.deals->offers.back();
+  if (s.deals && !s.deals->orders.empty()) shown.latest_order_id = s.deals->orders.back();
+  return shown;
 }
 
 result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (!is_member(s, ctx.caller)) return entity_not_found();
   if (is_one_of<read>(q)) return reply_value{view_of(s, ctx.caller)};
+  if (is_one_of<read_deals>(q))
+    return reply_value{deals_response{.subject = s.subject,
+                                      .opened_at = s.opened_at,
+                                      .deals = s.deals.value_or(linked_deals{})}};
   return reply_value{membership_response{s.last_seq, s.last_changed_seq}};
 }
 

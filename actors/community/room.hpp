@@ -6,6 +6,9 @@
 /// The room also tells its members what is new in it: it pushes `room.updated` to the channel of
 /// each, and reports to their lists of rooms (room_list.hpp).
 ///
+/// Offers and orders are no rows. The room keeps their ids, and a reader merges their histories
+/// with the messages (gateway/api/community/deal_thread.cpp).
+///
 /// Both members read the same rows and pushes. So a message that moderation hides keeps its number
 /// but has no text here: the text is in its case, and comes back with the verdict.
 
@@ -19,6 +22,7 @@
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
 #include "actors/market/moderation.hpp"
+#include "actors/trade/room_commands.hpp"
 #include "base/bounded.hpp"
 
 namespace resalehub::room {
@@ -29,10 +33,8 @@ inline constexpr milliseconds report_interval{30'000};
 /// A sender can edit or delete a message for this long, while it is among the room's last ones.
 inline constexpr milliseconds change_period{900'000};
 inline constexpr std::size_t changeable_messages_max = 50;
-
-/// Returns the id of the room for this buyer and this listing or order. There is one room for each
-/// pair; it is stored in the slot of the buyer, unless chat has slots of its own.
-room_id derive_id(const user_id& buyer, const entity_id& about, market_parts parts);
+/// Number of offers, and of orders, that a room keeps. A further one replaces the oldest.
+inline constexpr std::size_t deals_max = 20;
 
 /// Returns the name of the index that contains the messages of a room. The key of a row is
 /// `row_key::ascending(seq)`, its value the JSON of a `message`.
@@ -129,6 +131,13 @@ struct reading_position {
 RESALEHUB_DESCRIBE(reading_position, read_seq, unread, received_at, follows_pause, muted, archived,
                    blocks, block_version, standing)
 
+struct linked_deals {
+  std::vector<offer_id> offers = {};  ///< in the order of their arrival, like `orders`
+  std::vector<order_id> orders = {};
+  instant offer_at = {};  ///< time of the latest step of an offer
+};
+RESALEHUB_DESCRIBE(linked_deals, offers, orders, offer_at)
+
 struct state {
   room_id id;
   room::phase phase = phase::absent;
@@ -144,10 +153,13 @@ struct state {
   instant reported_at;            ///< when the room last updated its members' room lists
   bool report_scheduled = false;  ///< a timer is set to update the members' room lists
   std::uint64_t version = 0;
+  std::optional<linked_deals> deals;
+  bool awaits_open = false;  ///< see `awaits_open_set`
+  static constexpr std::string_view packed_only_if_set[] = {"deals", "awaits_open"};
 };
 RESALEHUB_DESCRIBE(state, id, phase, subject, last_seq, last_message, changeable, last_changed_seq,
                    buyer_position, seller_position, is_closed, opened_at, reported_at,
-                   report_scheduled, version)
+                   report_scheduled, version, deals, awaits_open)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -242,8 +254,24 @@ struct block_set {
   bool on;
   std::uint64_t list_version;
 };
+struct offer_linked {  ///< An offer is new, or has a new proposal, or was accepted.
+  offer_id offer;
+  instant at;
+};
+struct order_linked {
+  order_id order;
+};
+/// A room that a deal has opened counts as new for the first `open` while it has no message:
+/// clients that know nothing of deals expect that.
+struct awaits_open_set {
+  bool on;
+};
 using event = std::variant<opened, posted, read_marked, reported, report_scheduled, message_changed,
-                           preferences_set, message_moderated, block_set, standing_notice, closed>;
+                           preferences_set, message_moderated, block_set, standing_notice, closed,
+                           offer_linked, order_linked, awaits_open_set>;
+RESALEHUB_DESCRIBE(awaits_open_set, on)
+RESALEHUB_DESCRIBE(offer_linked, offer, at)
+RESALEHUB_DESCRIBE(order_linked, order)
 RESALEHUB_DESCRIBE(message_moderated, message)
 RESALEHUB_DESCRIBE(block_set, member, on, list_version)
 RESALEHUB_DESCRIBE(message_changed, message)
@@ -267,6 +295,7 @@ RESALEHUB_DESCRIBE(message_event_data, message_id, sender_id, seq)
 struct read {};  ///< Sent by a member.
 /// Sent by a member. The reply is the `membership_response`; others get not_found.
 struct read_membership {};
+struct read_deals {};  ///< Sent by a member, from data format 7 on.
 
 // -- answers --------------------------------------------------------------------------------------
 
@@ -286,9 +315,16 @@ struct view {
   bool muted;
   bool archived;
   bool blocked;        ///< one member has blocked the other, so neither can write
-  instant updated_at;  ///< time of the last message, or else of the room's creation
+  instant updated_at;  ///< time of the last message or step of an offer, else of the creation
   std::uint64_t version;
   bool partner_restricted = false;  ///< the other member is suspended or banned, and cannot reply
+  std::optional<offer_id> latest_offer_id = {};
+  std::optional<order_id> latest_order_id = {};  ///< from which a member has last come here
+};
+struct deals_response {
+  room::subject subject;
+  instant opened_at;
+  linked_deals deals = {};
 };
 /// Body of the live message "chat.read", which says how far a member has read.
 struct read_receipt {
@@ -307,16 +343,20 @@ struct membership_response {
 };
 RESALEHUB_DESCRIBE(context_view, listing_id, order_id)
 RESALEHUB_DESCRIBE(view, id, participants, people, context, last_message, last_seq, read_seq,
-                   unread, muted, archived, blocked, updated_at, version, partner_restricted)
+                   unread, muted, archived, blocked, updated_at, version, partner_restricted,
+                   latest_offer_id, latest_order_id)
+RESALEHUB_DESCRIBE(deals_response, subject, opened_at, deals)
 RESALEHUB_DESCRIBE(read_receipt, room_id, reader_id, seq)
 RESALEHUB_DESCRIBE(change_notice, room_id, last_seq)
 RESALEHUB_DESCRIBE(membership_response, last_seq, last_changed_seq)
 
 RESALEHUB_PROTOCOL(
     room_id, view,
-    command_list<client_reply<view, open, mark_read, mute, archive>,
-                 client_reply<message, post, change_message>,
-                 no_reply<report, set_block, moderation::verdict, standing_notice, erase_person>>,
-    query_list<client_reply<view, read>, internal_reply<membership_response, read_membership>>)
+    command_list<
+        client_reply<view, open, mark_read, mute, archive>,
+        client_reply<message, post, change_message>,
+        no_reply<report, set_block, moderation::verdict, standing_notice, erase_person, link_deal>>,
+    query_list<client_reply<view, read>, internal_reply<membership_response, read_membership>,
+               internal_reply<deals_response, read_deals>>)
 
 }  // namespace resalehub::room

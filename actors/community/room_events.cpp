@@ -43,6 +43,18 @@ void add_unread_message(std::vector<unread_run>& runs, std::uint64_t seq) {
   runs.erase(runs.begin());
 }
 
+void leave_archives(state& s) {
+  for (auto* member : {&s.buyer_position, &s.seller_position})
+    if (!member->muted) member->archived = false;
+}
+
+template <class Id>
+void keep_deal(std::vector<Id>& kept, const Id& id) {
+  if (std::ranges::count(kept, id) > 0) return;
+  if (kept.size() == deals_max) kept.erase(kept.begin());
+  kept.push_back(id);
+}
+
 void apply_event(state& s, const opened& e) {
   s.id = e.id;
   s.subject = e.subject;
@@ -73,8 +85,18 @@ void apply_event(state& s, const posted& e) {
   if (e.held) hide_content(*s.last_message);
   else s.changeable.push_back(*s.last_message);
   s.last_message->text = e.text;
-  for (auto* member : {&s.buyer_position, &s.seller_position})
-    if (!member->muted) member->archived = false;
+  leave_archives(s);
+}
+void apply_event(state& s, const offer_linked& e) {
+  if (!s.deals) s.deals = linked_deals{};
+  keep_deal(s.deals->offers, e.offer);
+  s.deals->offer_at = std::max(s.deals->offer_at, e.at);
+  leave_archives(s);
+}
+void apply_event(state& s, const awaits_open_set& e) { s.awaits_open = e.on; }
+void apply_event(state& s, const order_linked& e) {
+  if (!s.deals) s.deals = linked_deals{};
+  keep_deal(s.deals->orders, e.order);
 }
 void apply_event(state& s, const message_changed& e) {
   for (auto& one : s.changeable) {

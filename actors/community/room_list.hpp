@@ -31,7 +31,7 @@ inline constexpr std::size_t blocks_max = 500;
 
 /// The facts that a chat room sends to the room list of each member.
 struct room_summary {
-  instant updated_at;    ///< time of the last message, or else of the room's creation
+  instant updated_at;    ///< see `room::view`
   std::uint64_t unread;  ///< number of messages that the user of this list has not read
   std::uint64_t room_version;
   std::optional<listing_id> listing = {};

@@ -6,6 +6,7 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/trade/order.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
+#include "gateway/api/community/deal_thread.hpp"
 #include "gateway/api/shared/picture_files.hpp"
 #include "gateway/api/shared/screening.hpp"
 #include "gateway/routing/entity_lists.hpp"
@@ -193,7 +194,7 @@ api_resource room_routes() {
           "Its messages are numbered 1, 2, 3 and so on; the live channel delivers new ones "
           "at once.",
       .scope = "messages",
-      .path_parameters = {{"id", "The id of the chat room."},
+      .path_parameters = {{"id", "The id of the chat room, or of the order."},
                           {"message_id", "The id of the message."}},
       .example_values = R"({
         "participants": ["usr_VF413HFM8DKN4HV8VW6KXXS31Z5N3", "usr_VF413HFM8DKN4HV8VW6KXXS31Z5N4"],
@@ -212,12 +213,22 @@ api_resource room_routes() {
            .description =
                "Send `listing_id` to write to the seller of a listing. Send `order_id` as the "
                "buyer or the seller of an order to write to the other one, whatever has become of "
-               "the listing. There is one room for each buyer and listing, and one for each order.",
+               "the listing. There is one room for each buyer and listing, and one for each order. "
+               "An offer opens the room of its listing. To continue the conversation that led to "
+               "an order, use `POST /v1/orders/{id}/conversation`.",
            .key = idempotency_key_rule::required,
            .handler = with_body<open_room>,
            .responses = {json_response_spec<room::view>(200, "The room that exists already."),
                          json_response_spec<room::view>(201, "A new room.")},
            .problems = {code::not_found, code::forbidden, code::user_blocked}},
+          {.at = {post, "/v1/orders/{id}/conversation"},
+           .summary =
+               "Returns the chat room in which the buyer and the seller talk about an order.",
+           .description = "This is the room that they have about the order or one of its listings. "
+                          "If there is none, the room of the first listing is opened.",
+           .handler = open_order_conversation,
+           .responses = {json_response_spec<room::view>()},
+           .problems = {code::user_blocked}},
           {.at = {get, "/v1/rooms"},
            .summary = "Lists your chat rooms, latest message first.",
            .description =
@@ -239,6 +250,13 @@ api_resource room_routes() {
                .summary = "Returns a chat room.",
                .description = "With `partner_restricted`, the other member is suspended or banned. "
                               "Your messages are kept, but they cannot reply."}),
+          {.at = {get, "/v1/rooms/{id}/deal"},
+           .summary = "Returns the offers, orders and public questions that belong to a chat room.",
+           .description = "Each list is oldest first. Their steps are no messages: to show one "
+                          "thread, merge them with the messages by their times.",
+           .handler = read_room_deal,
+           .responses = {json_response_spec<room_deal>()},
+           .example_values = R"({"status": "approved", "answer": null, "allowed_actions": []})"},
           {.at = {post, "/v1/rooms/{id}/messages"},
            .summary = "Posts a chat message.",
            .description = "Choose a new `client_msg_id` for each message and send it again with a "

@@ -57,6 +57,7 @@ TEST_CASE("a room takes every transition of its table and no other") {
   const auto commands = [](const state&) -> std::vector<tried_command<command>> {
     return {{role::buyer, bob, open{about_bike}},
             {role::seller, ann, open{about_order}},
+            {role::saga, nth<offer_id>(1), link_deal{bike, bob, ann, {}, noon}},
             {role::member, bob, post{"c", "Hello"}},
             {role::member, ann, mark_read{1}},
             {role::member, bob, change_message{nth<message_id>(1), "Hi"}},
@@ -65,6 +66,36 @@ TEST_CASE("a room takes every transition of its table and no other") {
             {role::system, self, report{}}};
   };
   check_transitions<given_room>({absent(), of_two()}, commands);
+}
+
+TEST_CASE("an offer opens its room for both members, and a repeated step changes nothing") {
+  const auto offer = nth<offer_id>(1);
+  const link_deal step{.listing = bike, .buyer = bob, .seller = ann, .at = noon};
+  const auto reports = reports_of(absent().when(offer, step));
+  REQUIRE(reports.size() == 2);
+  CHECK(reports[0].summary.partner == ann);
+  CHECK(reports[1].summary.partner == bob);
+
+  const auto linked = [&] { return with({bob_has_opened, offer_linked{offer, noon}}); };
+  CHECK(reports_of(linked().when(offer, step)).empty());
+  auto later = step;
+  later.at = noon + milliseconds{5};
+  const auto moved = reports_of(linked().after(ann, archive{true}).when(offer, later));
+  REQUIRE(moved.size() == 2);
+  CHECK(moved[1].summary.updated_at == later.at);
+  CHECK_FALSE(moved[1].summary.archived);
+  CHECK(moved[1].summary.unread == 0);
+
+  linked().when(offer, link_deal{bike, bob, eve, {}, noon}).refused(code::not_found);
+  absent().when(offer, link_deal{bike, eve, ann, {}, noon}).refused(code::not_found);
+}
+
+TEST_CASE("a room keeps only its latest offers") {
+  state s;
+  for (std::uint8_t n = 0; n <= deals_max; ++n)
+    room::apply(s, offer_linked{nth<offer_id>(n), noon});
+  CHECK(s.deals.value().offers.size() == deals_max);
+  CHECK(s.deals->offers.front() == nth<offer_id>(1));
 }
 
 TEST_CASE("an invalid chat room is refused") {
@@ -154,7 +185,8 @@ TEST_CASE("the view of a room contains the last message and the viewer's unread 
           R"("version":1,"deleted":false,"image":null,"case_id":null},)"
           R"("last_seq":2,"read_seq":1,"unread":1,"muted":false,"archived":false,"blocked":false,)"
           R"("updated_at":"2026-01-01T12:00:00.000Z",)"
-          R"("version":4,"partner_restricted":false})");
+          R"("version":4,"partner_restricted":false,)"
+          R"("latest_offer_id":null,"latest_order_id":null})");
   CHECK(quiet().view_for(ann).find(R"("last_message":null,"last_seq":0)") != std::string::npos);
 }
 
@@ -247,10 +279,12 @@ TEST_CASE("any accepted sequence numbers a room's messages without gaps") {
 }
 
 TEST_CASE("golden bytes of room events decode") {
-  check_golden<event>("room", {closed{}, standing_notice{nth<user_id>(1), 4, true}, bob_has_opened,
-                               message_of(bob, 1), read_marked{bob, 1}, reported{noon},
-                               report_scheduled{}, message_changed{}, message_moderated{},
-                               block_set{bob, true, 1}, preferences_set{bob, true, false}});
+  check_golden<event>("room",
+                      {closed{}, standing_notice{nth<user_id>(1), 4, true}, bob_has_opened,
+                       message_of(bob, 1), read_marked{bob, 1}, reported{noon}, report_scheduled{},
+                       message_changed{}, message_moderated{}, block_set{bob, true, 1},
+                       preferences_set{bob, true, false}, offer_linked{nth<offer_id>(1), noon},
+                       order_linked{nth<order_id>(1)}, awaits_open_set{true}});
 }
 
 }  // namespace resalehub::room

@@ -1,14 +1,16 @@
 // The workload "rooms": clients post messages to chat rooms and read the new ones. Checks that the
 // messages are numbered without gaps, that each acknowledged one exists exactly once and in the
 // order in which its client posted it, and that the index rows and the events of each replica
-// agree.
+// agree. Clients also make offers: each must end up in its room once, and open it for both members.
 
 #include <map>
 #include <set>
 
 #include "actors/community/room.hpp"
+#include "actors/community/room_list.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/runtime/stored_rows.hpp"
+#include "actors/trade/offer.hpp"
 #include "base/json.hpp"
 #include "tests/simulation/stable_hash.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
@@ -19,6 +21,8 @@ namespace {
 
 constexpr std::uint32_t rooms_max = 2;
 constexpr std::uint32_t messages_per_page = 20;
+constexpr std::size_t posts_per_offer = 10;
+constexpr std::size_t offers_per_room_max = 4;
 
 class room_workload final : public client_workload {
  public:
@@ -38,6 +42,7 @@ class room_workload final : public client_workload {
   }
 
   void start() override {
+    links_offers_ = has_deal_threads(cluster_.at(1).persisted.directory_format);
     for (const auto& one : rooms_)
       send(command_of<room::command>(
                one.id, one.sides[0],
@@ -57,6 +62,9 @@ class room_workload final : public client_workload {
       for (machine_number at = 1; at <= cluster_.machines(); ++at)
         if (!cluster_.first_violation()) check_rows(one, at);
     }
+    for (const auto& listed : offers_)
+      check_eventually("C4", delivery_limit_ns,
+                       [&] { return find_fault(listed.first, listed.second); });
   }
 
  private:
@@ -78,12 +86,19 @@ class room_workload final : public client_workload {
     std::vector<room::message> messages;          ///< at the end of the run
   };
 
+  struct offered_listing {
+    std::array<user_id, 2> sides;
+    std::set<offer_id> sent;
+    std::map<offer_id, instant> acknowledged;  ///< with the time of the proposal
+  };
+
   void act(std::uint32_t client) override {
     auto& one = rooms_[random_.below(rooms_.size())];
     if (random_.chance(300'000)) return read_next_page(client, one);
     const auto name = fresh_key();
     auto& what = one.posted[name];
     what = {client, one.sides[random_.below(2)], "message " + name, 0, {}};
+    if (links_offers_ && one.posted.size() % posts_per_offer == 0) make_offer(one);
     resalehub::request_envelope request;
     request.to = one.id;
     request.by = what.sender;
@@ -111,6 +126,62 @@ class room_workload final : public client_workload {
     one.acknowledged = std::max(one.acknowledged, what.seq);
     one.order.resize(cluster_.options().clients);
     one.order[what.client].push_back(name);
+  }
+
+  // -- offers -------------------------------------------------------------------------------------
+
+  /// Offers in turn for the room's listing, and for one whose room nobody has opened.
+  void make_offer(const simulated_room& one) {
+    const bool is_for_other = one.posted.size() / posts_per_offer % 2 == 1;
+    const listing_id other{one.about.slot, derive_ulid("other listing", to_text(one.about))};
+    const auto about = is_for_other ? other : one.about;
+    auto& offered = offers_[about];
+    if (offered.sent.size() == offers_per_room_max) return;
+    const auto key = fresh_key();
+    const offer_id id{about.slot, derive_ulid("room offer", key)};
+    offered.sides = one.sides;
+    offered.sent.insert(id);
+    const listing::quote quote{
+        about, one.sides[1], "A thing", {1000, euro}, 1, listing::sale_status::on_sale, 2};
+    const offer::make what{{money{800, euro}}, quote, {milliseconds{60'000}, milliseconds{60'000}}};
+    send(command_of<offer::command>(id, one.sides[0], what, key),
+         [&offered, id](const client_response& response) {
+           if (!response || !*response) return;
+           if (const auto made = decode_any_format<offer::view>((*response)->bytes))
+             offered.acknowledged[id] = made->proposals.at(0).at;
+         });
+  }
+
+  template <class Reply>
+  std::optional<Reply> reply_to(const resalehub::request_envelope& query) {
+    const auto response = response_of(1, query);
+    Reply reply{};
+    if (!response || !*response || !unpack((*response)->bytes, reply)) return std::nullopt;
+    return reply;
+  }
+
+  std::string find_fault(const listing_id& about, const offered_listing& offered) {
+    if (offered.acknowledged.empty()) return {};
+    const auto id = room::derive_id(offered.sides[0], about, {});
+    const auto linked = reply_to<room::deals_response>(
+        query_of<room::query>(id, offered.sides[1], room::read_deals{}));
+    if (!linked) return "an offer has not opened its room";
+    const auto& kept = linked->deals.offers;
+    for (const auto& one : kept)
+      if (!offered.sent.contains(one) || std::ranges::count(kept, one) > 1)
+        return "a room has " + to_text(one) + " twice, or nobody has made it there";
+    for (const auto& [one, at] : offered.acknowledged)
+      if (std::ranges::count(kept, one) == 0 || linked->deals.offer_at < at)
+        return to_text(one) + " is not in its room";
+    for (const auto& member : offered.sides) {
+      const auto listed = reply_to<room_list::page>(query_of<room_list::query>(
+          room_list::derive_id(member), member, room_list::read_page{"", 1, about}));
+      if (!listed || listed->entries.empty() ||
+          listed->entries[0].summary.updated_at < linked->deals.offer_at)
+        return "the list of " + to_text(member) + " does not show the latest offer";
+    }
+    cluster_.counts()["offers in rooms"] += kept.size();
+    return {};
   }
 
   // -- reading ------------------------------------------------------------------------------------
@@ -240,6 +311,8 @@ class room_workload final : public client_workload {
 
   std::vector<simulated_room> rooms_;
   std::uint32_t opened_ = 0;
+  bool links_offers_ = false;
+  std::map<listing_id, offered_listing> offers_;
 };
 
 }  // namespace
