@@ -216,7 +216,7 @@ void notify(draft& d, const feed_event& cause, const notice& news) {
 
 result<done> handle(draft& d, const receive_events& c) {
   for (const auto& one : c.events) {
-    if (const auto news = notice_of(one, owner_of(d.ctx))) notify(d, one, *news);
+    if (const auto news = notice_of(one, owner_of(d.ctx), d.ctx.parts)) notify(d, one, *news);
     // Any device may belong to somebody who knew the old password.
     if (one.type == "user.password_changed" || one.type == "user.password_reset")
       while (!d.s.devices.empty()) d.add(device_removed{d.s.devices.back().id});

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/catalog/saved_searches.hpp"
+#include "actors/trade/room_commands.hpp"
 #include "base/json.hpp"
 
 namespace resalehub {
@@ -57,6 +58,13 @@ constexpr notification_rule rules[] = {
     {"order.return_shipped", audience::seller, "orders", "/orders/{id}"},
     {"order.returned", audience::counterparty, "orders", "/orders/{id}"},
     {"order.return_incomplete", audience::buyer, "orders", "/orders/{id}"},
+    {"shipment.label_created", audience::named_side, "orders", "/orders/{order_id}"},
+    {"shipment.label_failed", audience::named_side, "orders", "/orders/{order_id}"},
+    {"shipment.out_for_delivery", audience::counterparty, "orders", "/orders/{order_id}"},
+    {"shipment.at_pickup_point", audience::counterparty, "orders", "/orders/{order_id}"},
+    {"shipment.delivery_failed", audience::counterparty, "orders", "/orders/{order_id}"},
+    {"shipment.returned_to_sender", audience::everybody, "orders", "/orders/{order_id}"},
+    {"shipment.lost", audience::everybody, "orders", "/orders/{order_id}"},
     {"payment.action_required", audience::buyer, "updates", "/checkouts/{checkout_id}"},
     {"payment.failed", audience::buyer, "payments", "/checkouts/{checkout_id}"},
     {"payment.chargeback_updated", audience::buyer, "updates", "/checkouts/{checkout_id}"},
@@ -129,13 +137,19 @@ struct event_subject {
   std::optional<resalehub::listing_id> listing_id;
   std::optional<saved_searches::search_id> saved_search_id;
   std::optional<std::int64_t> quantity;
+  std::optional<user_id> buyer_id;
+  std::optional<user_id> author_id;  ///< of a question
+  std::optional<instant> expires_at;
+  std::optional<bool> follows_decision;
 };
 RESALEHUB_DESCRIBE(event_subject, seller_id, by, checkout_id, order_id, listing_id, saved_search_id,
-                   quantity)
+                   quantity, buyer_id, author_id, expires_at, follows_decision)
 
 bool is_in_audience(audience to, const event_subject& subject, const user_id& account) {
   const bool is_seller = subject.seller_id == account;
-  if (to == audience::counterparty) return subject.by != (is_seller ? "seller" : "buyer");
+  const bool is_named = subject.by == (is_seller ? "seller" : "buyer");
+  if (to == audience::counterparty) return !is_named;
+  if (to == audience::named_side) return is_named;
   return to == audience::everybody || to == (is_seller ? audience::seller : audience::buyer);
 }
 
@@ -163,6 +177,28 @@ void sum_up_pieces(messaging::notice_values& shown, std::int64_t quantity) {
     if (*each) *each = multiply(**each, quantity);
 }
 
+/// Returns true for the steps after which an offer waits for somebody. They also open its room.
+bool is_open_offer_step(std::string_view type) {
+  return type == "offer.made" || type == "offer.countered" || type == "offer.accepted";
+}
+
+/// Adds the values that follow from the event's data.
+void derive_values(messaging::notice_values& shown, std::string_view type,
+                   const event_subject& subject, const user_id& account) {
+  using messaging::notice_fields;
+  auto& fields = shown.values;
+  const bool is_seller = subject.seller_id == account;
+  if (is_seller) fields.buyer_price.reset();
+  else fields.seller_gets.reset();
+  if (type.starts_with("offer.") && subject.quantity > 1) sum_up_pieces(shown, *subject.quantity);
+  if (is_open_offer_step(type)) shown.set(&notice_fields::deadline_at, subject.expires_at);
+  if (fields.outcome == "refund_full" || fields.outcome == "return_then_refund")
+    shown.set(&notice_fields::refund, fields.amount);
+  if (!subject.listing_id || !subject.seller_id) return;
+  const auto& other_side = subject.buyer_id ? subject.buyer_id : subject.author_id;
+  shown.set(&notice_fields::person_id, is_seller ? other_side : subject.seller_id);
+}
+
 }  // namespace
 
 std::span<const notification_rule> notification_rules() { return rules; }
@@ -172,20 +208,24 @@ const notification_rule* find_notification_rule(std::string_view event_type) {
   return found != std::end(rules) ? found : nullptr;
 }
 
-std::optional<messaging::notice> notice_of(const feed_event& event, const user_id& account) {
+std::optional<messaging::notice> notice_of(const feed_event& event, const user_id& account,
+                                           market_parts parts) {
   const auto* rule = find_notification_rule(event.type);
   if (rule == nullptr) return std::nullopt;
   const auto subject = decode_any_format<event_subject>(event.data);
   auto values = decode_any_format<messaging::notice_values>(event.data);
   if (!subject || !values || !is_in_audience(rule->to, *subject, account)) return std::nullopt;
-  if (subject->seller_id == account) values->values.buyer_price.reset();
-  else values->values.seller_gets.reset();
-  if (event.type.starts_with("offer.") && subject->quantity > 1)
-    sum_up_pieces(*values, *subject->quantity);
-  return messaging::notice{
-      .name = event.type,
-      .values = is_json_object(event.data) ? to_json(values->values) : packed(*values),
-      .link = link_of(rule->link, event, *subject)};
+  // The notice about the decision has said the outcome already.
+  if (subject->follows_decision.value_or(false)) return std::nullopt;
+  derive_values(*values, event.type, *subject, account);
+  // Events are JSON before data format 7, in which an offer opens no room.
+  const bool is_packed = !is_json_object(event.data);
+  auto link = link_of(rule->link, event, *subject);
+  if (is_packed && is_open_offer_step(event.type) && subject->buyer_id && subject->listing_id)
+    link = "/messages/" + to_text(room::derive_id(*subject->buyer_id, *subject->listing_id, parts));
+  return messaging::notice{.name = event.type,
+                           .values = is_packed ? packed(*values) : to_json(values->values),
+                           .link = std::move(link)};
 }
 
 }  // namespace resalehub

@@ -20,6 +20,7 @@ enum class audience {
   seller,
   buyer,         ///< everybody but the seller
   counterparty,  ///< everybody but the side that the event's field `by` names
+  named_side,    ///< only that side
 };
 
 struct notification_rule {
@@ -35,6 +36,7 @@ std::span<const notification_rule> notification_rules();
 const notification_rule* find_notification_rule(std::string_view event_type);
 
 /// Returns the notice about an event for one of its accounts, if that account is to get one.
-std::optional<messaging::notice> notice_of(const feed_event& event, const user_id& account);
+std::optional<messaging::notice> notice_of(const feed_event& event, const user_id& account,
+                                           market_parts parts = {});
 
 }  // namespace resalehub

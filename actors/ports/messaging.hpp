@@ -36,9 +36,17 @@ struct notice_fields {
   /// For an offer of several pieces, whose `amount` is then the sum.
   std::optional<std::string> pieces;
   std::optional<money> piece_price;
+  std::optional<std::int64_t> bundle_size;  ///< for an offer of several listings
+  std::optional<std::string> outcome;       ///< of a dispute; for an ICU `select`
+  std::optional<money> refund;              ///< that the outcome brings
+  /// For a notice whose link does not lead to them: the listing and the other person. Their picture
+  /// and name are looked up when the notice is shown, so no notice keeps them after an erasure.
+  std::optional<resalehub::listing_id> listing_id;
+  std::optional<user_id> person_id;
 };
 RESALEHUB_DESCRIBE(notice_fields, amount, carrier, deadline_at, title, tracking_number, url,
-                   buyer_price, seller_gets, cause, pieces, piece_price)
+                   buyer_price, seller_gets, cause, pieces, piece_price, bundle_size, outcome,
+                   refund, listing_id, person_id)
 using notice_values = partial<notice_fields>;
 
 /// One piece of news, in no particular language.

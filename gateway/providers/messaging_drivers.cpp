@@ -61,12 +61,23 @@ class messaging_drivers::driver final : public external_port {
     if (validity_of(message).count() <= 0)
       return done(answer_of(
           message, {.outcome = messaging::outcome::refused, .reason = "the code has expired"}));
-    const auto rendered = renderer_.render(message, *all_.settings_.current(), keys_);
+    if (is_one_time_code(message)) return render_and_send(message, {}, std::move(done));
+    if (!all_.is_started_) return done(problem{code::provider_error, "the node is starting"});
+    all_.find_facts_(message,
+                     [this, message, done = std::move(done)](std::vector<notice_facts> facts) {
+                       render_and_send(message, std::move(facts), done);
+                     });
+  }
+
+ private:
+  void render_and_send(const messaging::outgoing_message& message, std::vector<notice_facts> facts,
+                       callback done) {
+    const auto rendered =
+        renderer_.render(message, *all_.settings_.current(), keys_, std::move(facts));
     if (client_ == nullptr) send_mail(message, rendered, std::move(done));
     else post(message, rendered, std::move(done));
   }
 
- private:
   std::chrono::seconds validity_of(const messaging::outgoing_message& message) const {
     if (!is_one_time_code(message)) return sms_validity;
     const auto age = std::max(milliseconds{}, all_.clock_.now() - message.at);
@@ -187,6 +198,11 @@ std::unique_ptr<external_port> messaging_drivers::make_mail_port(const secrets& 
 std::unique_ptr<external_port> messaging_drivers::make_http_port(async_client& client,
                                                                  const secrets& keys) {
   return std::make_unique<driver>(*this, &client, keys);
+}
+
+void messaging_drivers::start(fact_finder find_facts) {
+  find_facts_ = std::move(find_facts);
+  is_started_ = true;
 }
 
 void messaging_drivers::stop() {

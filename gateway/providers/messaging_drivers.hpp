@@ -1,8 +1,10 @@
 #pragma once
 /// The real drivers of the messaging ports (actors/ports/messaging.hpp): SMTP, an HTTP request for
-/// an SMS, and web push. A driver renders the message on the calling actor's thread and makes one
-/// attempt. Main's thread makes the ports, and everything that they refer to must outlive them.
+/// an SMS, and web push. A driver has the facts of the message looked up, renders it on the thread
+/// that brings them, and makes one attempt. Main's thread makes the ports, and everything that they
+/// refer to must outlive them.
 
+#include <atomic>
 #include <memory>
 
 #include "actors/entity/settings_source.hpp"
@@ -10,6 +12,7 @@
 #include "actors/runtime/request.hpp"
 #include "config/metric.hpp"
 #include "config/options.hpp"
+#include "gateway/api/shared/message_facts.hpp"
 #include "gateway/auth/secrets.hpp"
 #include "gateway/providers/async_client.hpp"
 #include "gateway/providers/mail_client.hpp"
@@ -32,6 +35,8 @@ class messaging_drivers {
   std::unique_ptr<external_port> make_mail_port(const secrets& keys);
   /// Returns a port for SMS or push.
   std::unique_ptr<external_port> make_http_port(async_client& client, const secrets& keys);
+  /// Call it once. Until then the ports refuse their calls, and the outbox repeats them.
+  void start(fact_finder find_facts);
   /// Ends the attempts of the mail port.
   void stop();
 
@@ -50,6 +55,8 @@ class messaging_drivers {
       "or gone (the mailbox or the subscription does not exist).",
       {"channel", "outcome"}};
   std::optional<mail_client> mail_;
+  fact_finder find_facts_;
+  std::atomic<bool> is_started_{false};
 };
 
 }  // namespace resalehub

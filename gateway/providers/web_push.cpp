@@ -16,13 +16,14 @@ struct web_push_payload {
   std::string title;
   std::string body;
   std::string url;
+  std::optional<std::string> image;
 };
 struct vapid_claims {
   std::string aud;
   std::int64_t exp;
   std::string sub;
 };
-RESALEHUB_DESCRIBE(web_push_payload, id, title, body, url)
+RESALEHUB_DESCRIBE(web_push_payload, id, title, body, url, image)
 RESALEHUB_DESCRIBE(vapid_claims, aud, exp, sub)
 
 }  // namespace
@@ -36,7 +37,8 @@ result<done> web_push_writer::fill_request(const web_push& push, instant now,
   const auto payload = to_json(web_push_payload{.id = message.id,
                                                 .title = message.subject,
                                                 .body = message.text,
-                                                .url = message.url});
+                                                .url = message.url,
+                                                .image = message.image_url});
   if (payload.size() > web_push_bytes_max)
     return problem{code::payload_too_large, "the text is too long for a web push"};
   web_push_secrets with{.browser_key = from_base64url(push.keys.p256dh.value).value_or(""),

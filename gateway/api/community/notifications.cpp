@@ -3,6 +3,7 @@
 #include "actors/community/inbox.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
+#include "gateway/api/community/notice_lookup.hpp"
 #include "gateway/api/shared/message_renderer.hpp"
 #include "gateway/api/shared/message_texts.hpp"
 #include "gateway/auth/base64url.hpp"
@@ -24,6 +25,7 @@ struct notification_view {
   std::vector<messaging::channel> channels;
   instant created_at;
   std::optional<instant> seen_at;
+  std::optional<picture_id> image;  ///< of the listing that it is about
 };
 struct notification_page {
   std::vector<notification_view> data;
@@ -38,7 +40,7 @@ struct device_list {
   std::string application_server_key;
 };
 RESALEHUB_DESCRIBE(notification_view, id, seq, type, subject, text, link, data, channels,
-                   created_at, seen_at)
+                   created_at, seen_at, image)
 RESALEHUB_DESCRIBE(notification_page, data, page, unread)
 RESALEHUB_DESCRIBE(notifications_read_body, up_to)
 RESALEHUB_DESCRIBE(device_list, data, application_server_key)
@@ -63,9 +65,9 @@ handler_result send_to_inbox(const request_context& context, const Command& comm
 
 // -- notifications --------------------------------------------------------------------------------
 
-notification_view view_of_notification(const inbox::notification& one, message_texts& texts,
-                                       const inbox::read_status& status) {
-  auto rendered = texts.render(one.notice);
+notification_view view_of_notification(const inbox::notification& one, const notice_facts& facts,
+                                       message_texts& texts, const inbox::read_status& status) {
+  auto rendered = texts.render(one.notice, facts);
   const auto mark = std::ranges::lower_bound(status.marks, one.seq, {}, &inbox::read_mark::up_to);
   return {.id = one.id,
           .seq = one.seq,
@@ -76,7 +78,8 @@ notification_view view_of_notification(const inbox::notification& one, message_t
           .data = json_of_any_format<messaging::notice_fields>(one.notice.values),
           .channels = one.channels,
           .created_at = one.created_at,
-          .seen_at = mark != status.marks.end() ? std::optional{mark->at} : std::nullopt};
+          .seen_at = mark != status.marks.end() ? std::optional{mark->at} : std::nullopt,
+          .image = facts.picture};
 }
 
 handler_result list_notifications(request_context& context) {
@@ -87,16 +90,22 @@ handler_result list_notifications(request_context& context) {
                         .descending = true,
                         .slot = context.user().slot};
   CO_TRY(page, co_await read_index_page(context, list));
+  std::vector<inbox::notification> stored;
+  std::vector<addressed_notice> notices;
+  for (const auto& row : page.rows) {
+    CO_TRY(one, decode_packed<inbox::notification>(row.value));
+    notices.push_back({.reader = context.user(), .notice = one.notice, .at = one.created_at});
+    stored.push_back(std::move(one));
+  }
+  const auto facts = co_await look_up_facts(context.loop, std::move(notices));
   const auto settings = context.services().settings();
   const message_reader reader{
       .locale = context.query_parameters.text_value("locale").value_or(overview.locale),
       .time_zone = overview.time_zone};
   message_texts texts{context.services().options.messages->files, *settings, reader};
   notification_page shown{.data = {}, .page = {}, .unread = overview.status.unread()};
-  for (const auto& row : page.rows) {
-    CO_TRY(one, decode_packed<inbox::notification>(row.value));
-    shown.data.push_back(view_of_notification(one, texts, overview.status));
-  }
+  for (std::size_t i = 0; i < stored.size(); ++i)
+    shown.data.push_back(view_of_notification(stored[i], facts[i], texts, overview.status));
   co_return page_response(context, std::move(shown), page.last_key);
 }
 

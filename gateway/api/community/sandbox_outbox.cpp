@@ -1,5 +1,6 @@
 #include "actors/ports/sandbox_outbox.hpp"
 
+#include "gateway/api/community/notice_lookup.hpp"
 #include "gateway/api/shared/message_renderer.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -23,8 +24,10 @@ handler_result list_sandbox_messages(request_context& context, messaging::channe
   std::vector<document_ptr> items;
   for (const auto& row : page.rows) {
     CO_TRY(message, decode_packed<messaging::outgoing_message>(row.value));
-    items.push_back(
-        to_document(services.options.messages->render(message, *settings, services.keys)));
+    auto notices = notices_of(message);
+    auto facts = co_await look_up_facts(context.loop, std::move(notices));
+    items.push_back(to_document(
+        services.options.messages->render(message, *settings, services.keys, std::move(facts))));
   }
   co_return list_response(context, items, page.last_key);
 }

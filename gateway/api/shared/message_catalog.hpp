@@ -3,6 +3,8 @@
 /// first use. Any thread.
 ///
 /// The template of a notice has the key `mail.<name>.subject`, and a key for each part of its text.
+/// `.full_subject` and `.full_text` replace the subject and the first part if all their
+/// placeholders have values.
 
 #include <functional>
 #include <map>
@@ -14,8 +16,9 @@ namespace resalehub {
 
 /// The parts of a template's text, in their order. Each but the first is a sentence about a value
 /// that a notice may lack.
-inline constexpr std::string_view template_text_parts[] = {"text",        "pieces",   "cause",
-                                                           "seller_gets", "tracking", "deadline"};
+inline constexpr std::string_view template_text_parts[] = {
+    "text",        "items",   "pieces",      "bundle",   "cause",   "refund",
+    "seller_gets", "balance", "destination", "tracking", "deadline"};
 std::string template_key(std::string_view name, std::string_view part);
 
 using messages_by_key = std::map<std::string, std::string>;

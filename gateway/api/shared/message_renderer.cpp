@@ -65,18 +65,56 @@ message_arguments secret_arguments(const secrets& keys, const messaging::outgoin
   return {{"code", code_in_message(keys, message.id)}};
 }
 
+std::string picture_url(const std::string& site_url, const picture_id& picture) {
+  return site_url + "/v1/media/" + to_text(picture) + "?width=480";
+}
+
+/// Mail programs know tables better than any other layout. The title stands beside the picture, so
+/// that needs no alternative text.
+std::string html_item(const std::string& site_url, const notice_facts& facts,
+                      const std::string& title) {
+  if (!facts.picture) return {};
+  return R"(<table role="presentation" style="width: 100%; margin: 16px 0; padding: 8px; )"
+         R"(border-radius: 12px; background: #f3f5f0"><tr><td width="96"><img src=")" +
+         escape_html(picture_url(site_url, *facts.picture)) +
+         R"(" alt="" width="96" style="display: block; max-height: 128px; border-radius: 8px; )"
+         R"(object-fit: cover"></td><td style="padding-left: 12px"><b>)" +
+         escape_html(title) + "</b><br>" + escape_html(facts.name) + "</td></tr></table>\n";
+}
+
+std::string html_button(std::string_view url, std::string_view text, const std::string& colour) {
+  return "<p><a href=\"" + escape_html(url) +
+         R"(" style="display: inline-block; padding: 12px 24px; border-radius: 24px; )"
+         "color: #fff; text-decoration: none; background: " +
+         colour + "\">" + escape_html(text) + "</a></p>\n";
+}
+
+struct mail_sources {
+  const std::string& site_url;
+  const std::vector<notice_facts>& facts;
+  const secrets& keys;
+  const std::string& button_colour;
+};
+
 /// Sets the text and the header fields of an e-mail, and returns its HTML without the layout.
-mail_page render_mail_body(const std::string& site_url, const messaging::outgoing_message& message,
-                           const secrets& keys, message_texts& texts, rendered_message& out) {
+mail_page render_mail_body(const messaging::outgoing_message& message, const mail_sources& from,
+                           message_texts& texts, rendered_message& out) {
+  const auto& [site_url, facts, keys, button_colour] = from;
   mail_page page{.subject = out.subject, .content = {}};
-  for (const auto& notice : message.notices) {
-    const auto one = texts.render(notice, secret_arguments(keys, message, notice));
+  for (std::size_t i = 0; i < message.notices.size(); ++i) {
+    const auto& notice = message.notices[i];
+    const auto one = texts.render(notice, facts[i], secret_arguments(keys, message, notice));
     out.text += one.subject + "\n" + one.text + "\n";
     if (is_digest(message)) page.content += "<h2>" + escape_html(one.subject) + "</h2>\n";
-    page.content += html_paragraph(one.text);
+    page.content += html_item(site_url, facts[i], one.title) + html_paragraph(one.text);
     if (!notice.link.empty()) {
-      out.text += site_url + notice.link + "\n";
-      page.content += "<p>" + html_link(site_url + notice.link, texts.line("mail.open")) + "</p>\n";
+      const auto url = site_url + notice.link;
+      const auto label = texts.line("mail.open");
+      out.text += url + "\n";
+      // An upgrade alone does not change the messages of the data formats 5 and 6.
+      const bool has_button = !is_digest(message) && !is_json_object(notice.values);
+      page.content += has_button ? html_button(url, label, button_colour)
+                                 : "<p>" + html_link(url, label) + "</p>\n";
     }
     out.text += "\n";
   }
@@ -98,16 +136,20 @@ mail_page render_mail_body(const std::string& site_url, const messaging::outgoin
 }
 
 /// `link` is empty or a space and a URL.
-std::string render_sms(const messaging::outgoing_message& message, const std::string& subject,
-                       const std::string& link, message_texts& texts) {
+std::string render_sms(const messaging::outgoing_message& message, const notice_facts& facts,
+                       const std::string& subject, const std::string& link, message_texts& texts) {
+  const bool adds_name =
+      !is_digest(message) && !facts.name.empty() && subject.find(facts.name) == std::string::npos;
   const auto frame = [&](const std::string& line) {
-    return texts.market_name() + ": " + line + link;
+    return texts.market_name() + ": " + line + (adds_name ? " (" + facts.name + ")" : "") + link;
   };
   const auto& notice = message.notices.at(0);
   const auto fields = decode_any_format<messaging::notice_fields>(notice.values);
-  if (is_digest(message) || !fields || !fields->title) return in_sms_alphabet(frame(subject));
-  const auto title = title_for_sms(*fields->title, frame(subject));
-  return in_sms_alphabet(frame(texts.render(notice, {{"title", title}}).subject));
+  auto title = fields ? fields->title : std::nullopt;
+  if (!facts.items.empty()) title = facts.items.front().title;
+  if (is_digest(message) || !title) return in_sms_alphabet(frame(subject));
+  const auto shortened = title_for_sms(*title, frame(subject));
+  return in_sms_alphabet(frame(texts.render(notice, facts, {{"title", shortened}}).subject));
 }
 
 std::string public_listener_url(const options& set) {
@@ -131,10 +173,12 @@ result<message_renderer> message_renderer::from_options(const options& set) {
 
 rendered_message message_renderer::render(const messaging::outgoing_message& message,
                                           const market::active_settings& settings,
-                                          const secrets& keys) const {
+                                          const secrets& keys,
+                                          std::vector<notice_facts> facts) const {
+  facts.resize(message.notices.size());
   message_texts texts{files, settings, {.locale = message.locale, .time_zone = message.time_zone}};
   const auto& first = message.notices.at(0);
-  auto shown = texts.render(first, secret_arguments(keys, message, first));
+  auto shown = texts.render(first, facts.front(), secret_arguments(keys, message, first));
   auto link = first.link;
   if (is_digest(message)) {
     const auto count = message.notices.size() + message.unlisted;
@@ -150,11 +194,17 @@ rendered_message message_renderer::render(const messaging::outgoing_message& mes
                        .text = {},
                        .url = site_url + link,
                        .created_at = message.at};
+  if (facts.front().picture) out.image_url = picture_url(site_url, *facts.front().picture);
   if (message.channel == messaging::channel::email) {
-    const auto page = render_mail_body(site_url, message, keys, texts, out);
+    const mail_sources from{.site_url = site_url,
+                            .facts = facts,
+                            .keys = keys,
+                            .button_colour = settings.palette().light.action};
+    const auto page = render_mail_body(message, from, texts, out);
     out.html = html_in_layout(*this, settings, texts, page);
   } else if (message.channel == messaging::channel::sms) {
-    out.text = render_sms(message, out.subject, link.empty() ? "" : " " + out.url, texts);
+    out.text =
+        render_sms(message, facts.front(), out.subject, link.empty() ? "" : " " + out.url, texts);
   } else {
     out.text = shown.text;
   }

@@ -4,6 +4,7 @@
 
 #include "actors/market/active_settings.hpp"
 #include "actors/ports/messaging.hpp"
+#include "gateway/api/shared/message_facts.hpp"
 #include "gateway/api/shared/message_files.hpp"
 #include "gateway/auth/secrets.hpp"
 
@@ -22,9 +23,10 @@ struct rendered_message {
   std::optional<std::string> html = {};             ///< e-mails only
   std::map<std::string, std::string> headers = {};  ///< further header fields of an e-mail
   instant created_at;
+  std::optional<std::string> image_url = {};  ///< of the listing that it is about
 };
 RESALEHUB_DESCRIBE(rendered_message, id, type, sender_name, to, subject, text, url, html, headers,
-                   created_at)
+                   created_at, image_url)
 
 struct message_renderer {
   message_files files;
@@ -33,8 +35,10 @@ struct message_renderer {
   /// The detail of an error is a sentence for the operator.
   static result<message_renderer> from_options(const options& set);
 
+  /// `facts` has those of each notice, or is empty.
   rendered_message render(const messaging::outgoing_message& message,
-                          const market::active_settings& settings, const secrets& keys) const;
+                          const market::active_settings& settings, const secrets& keys,
+                          std::vector<notice_facts> facts = {}) const;
   /// Returns the HTML page behind an unsubscribe link: the question, or the confirmation.
   std::string unsubscribe_page(const market::active_settings& settings, std::string_view locale,
                                const messaging::mailing& mailing, bool is_done) const;

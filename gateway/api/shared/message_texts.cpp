@@ -20,6 +20,8 @@ bool has_arguments_for(const Names& placeholders, const message_arguments& argum
                              [&](const std::string& name) { return arguments.contains(name); });
 }
 
+constexpr std::size_t listed_items_max = 5;
+
 std::string fill_operator_text(std::string_view text, const message_arguments& arguments) {
   placeholder_values values;
   for (const auto& [name, value] : arguments) {
@@ -155,7 +157,47 @@ const std::vector<std::string>* message_texts::find_operator_sentences(
   return nullptr;
 }
 
-rendered_notice message_texts::render(const messaging::notice& notice,
+/// Returns the key of the full form of a subject or text if its values are there, unless a source
+/// before the first one with that form has the short form: its writer wants that wording.
+std::string message_texts::choose_form(const std::string& name, const std::string& part,
+                                       const message_arguments& arguments) const {
+  auto short_key = template_key(name, part);
+  auto full_key = template_key(name, "full_" + part);
+  if (!english_messages().contains(full_key) ||
+      !has_arguments_for(placeholders_of_key(full_key), arguments))
+    return short_key;
+  for (const auto& one : languages_) {
+    if (one.of_owner != nullptr && one.of_owner->texts.contains(full_key)) return full_key;
+    if (one.of_owner != nullptr && one.of_owner->texts.contains(short_key)) break;
+    if (one.of_operator != nullptr &&
+        one.of_operator->texts.contains(template_key(name, "subject")))
+      break;
+    if (one.built_in != nullptr) return full_key;
+  }
+  return short_key;
+}
+
+message_arguments message_texts::arguments_of(const notice_facts& facts) const {
+  message_arguments found;
+  if (!facts.name.empty()) found["name"] = facts.name;
+  if (!facts.town.empty())
+    found["destination"] = facts.town + ", " + country_name(facts.country, language());
+  if (facts.items.empty() || (facts.items.size() == 1 && facts.items.front().quantity == 1))
+    return found;
+  std::string items;
+  for (std::size_t i = 0; i < std::min(facts.items.size(), listed_items_max); ++i) {
+    const auto& [title, quantity] = facts.items[i];
+    items += (i > 0 ? ", " : "") + (quantity > 1 ? std::to_string(quantity) + " × " : "") + title;
+  }
+  const auto unlisted = std::ssize(facts.items) - static_cast<std::int64_t>(listed_items_max);
+  if (unlisted > 0)
+    items = line("mail.title_and_more",
+                 {{"title", items}, {"count", static_cast<std::int64_t>(unlisted)}});
+  found["items"] = items;
+  return found;
+}
+
+rendered_notice message_texts::render(const messaging::notice& notice, const notice_facts& facts,
                                       message_arguments arguments) {
   const auto subject_key = template_key(notice.name, "subject");
   auto fields = decode_any_format<messaging::notice_fields>(notice.values);
@@ -163,6 +205,7 @@ rendered_notice message_texts::render(const messaging::notice& notice,
   if (!english_messages().contains(subject_key) || !fields)
     return {.subject = notice.name, .text = {}};
   if (fields->buyer_price) fields->amount = fields->buyer_price;
+  if (!facts.items.empty()) fields->title = facts.items.front().title;
   // The values are JSON in the data formats 5 and 6. An upgrade alone does not reword such a
   // notice.
   const bool is_kept_plain = is_json_object(notice.values) && settings_.revision() == 0;
@@ -174,7 +217,20 @@ rendered_notice message_texts::render(const messaging::notice& notice,
   });
   arguments.emplace("market", market_name_);
 
-  rendered_notice out{.subject = line(subject_key, arguments), .text = {}};
+  rendered_notice out{.subject = {}, .text = {}};
+  if (arguments.contains("title")) {
+    const std::int64_t others = fields->bundle_size.value_or(std::ssize(facts.items)) - 1;
+    if (others > 0)
+      arguments["title"] =
+          line("mail.title_and_more", {{"title", arguments["title"]}, {"count", others}});
+    out.title = std::get<std::string>(arguments["title"]);
+  }
+  auto with_facts = arguments;
+  with_facts.merge(arguments_of(facts));
+  out.subject = line(choose_form(notice.name, "subject", with_facts), with_facts);
+  // The sentences about looked-up facts continue the full text, so they need it.
+  const auto text_key = choose_form(notice.name, "text", with_facts);
+  if (text_key != template_key(notice.name, "text")) arguments = std::move(with_facts);
   const auto append = [&](const std::string& sentence) {
     if (!sentence.empty()) out.text += (out.text.empty() ? "" : " ") + sentence;
   };
@@ -185,7 +241,7 @@ rendered_notice message_texts::render(const messaging::notice& notice,
     return out;
   }
   for (const auto part : template_text_parts) {
-    const auto key = template_key(notice.name, part);
+    const auto key = part == "text" ? text_key : template_key(notice.name, part);
     // A part such as the deadline needs its value even if the owner's text does not show it.
     if (part != "text" && !has_arguments_for(placeholders_of_key(key), arguments)) continue;
     append(format(key, arguments, if_value_missing::drop_text).value_or(""));

@@ -14,6 +14,7 @@
 #include "actors/market/active_settings.hpp"
 #include "actors/ports/messaging.hpp"
 #include "gateway/api/shared/message_catalog.hpp"
+#include "gateway/api/shared/message_facts.hpp"
 #include "gateway/api/shared/message_files.hpp"
 #include "gateway/api/shared/message_format.hpp"
 #include "gateway/api/shared/message_values.hpp"
@@ -29,6 +30,7 @@ struct message_reader {
 struct rendered_notice {
   std::string subject;
   std::string text;
+  std::string title = {};  ///< of the item, or of the first one with the number of the others
 };
 
 class message_texts {
@@ -46,7 +48,8 @@ class message_texts {
   /// Like `text`, but without line breaks.
   std::string line(const std::string& key, message_arguments arguments = {}) const;
   /// Leaves out each part of the text that has a placeholder without a value.
-  rendered_notice render(const messaging::notice& notice, message_arguments arguments = {});
+  rendered_notice render(const messaging::notice& notice, const notice_facts& facts = {},
+                         message_arguments arguments = {});
 
  private:
   /// The sources of one language. Each may be null.
@@ -65,7 +68,14 @@ class message_texts {
   std::optional<std::string> format(const std::string& key, const message_arguments& arguments,
                                     if_value_missing missing) const;
   const std::vector<std::string>* find_operator_sentences(const std::string& name) const;
+  std::string choose_form(const std::string& name, const std::string& part,
+                          const message_arguments& arguments) const;
+  message_arguments arguments_of(const notice_facts& facts) const;
   std::string format_value(const std::string& text, value_style) const { return text; }
+  std::string format_value(std::int64_t number, value_style) const {
+    return std::to_string(number);
+  }
+  std::string format_value(const entity_id&, value_style) const { return {}; }
   std::string format_value(const money& amount, value_style style) const;
   std::string format_value(instant at, value_style style);
 

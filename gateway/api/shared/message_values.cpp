@@ -28,6 +28,12 @@ std::string format_money(const money& amount, const std::string& language) {
   return has_failed(status) ? to_text(amount) : from_icu(text);
 }
 
+std::string country_name(const std::string& code, const std::string& language) {
+  icu::UnicodeString name;
+  return from_icu(
+      icu::Locale{"und", code.c_str()}.getDisplayCountry(icu_locale_of(language), name));
+}
+
 struct time_format::formatters {
   std::unique_ptr<icu::DateFormat> time;  ///< null if ICU lacks its data
   std::unique_ptr<icu::DateFormat> zone;  ///< null unless the zone is named

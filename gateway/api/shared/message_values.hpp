@@ -16,6 +16,9 @@ bool is_time_zone(std::string_view name);
 /// Returns for example "€1,250.00" or "1.250,00 €", with the decimals of ISO 4217. Any thread.
 std::string format_money(const money& amount, const std::string& language);
 
+/// Returns for example "Germany" for "DE". Any thread.
+std::string country_name(const std::string& code, const std::string& language);
+
 /// Only one thread may use an object at a time.
 class time_format {
  public:

@@ -69,7 +69,8 @@ TEST_CASE("an event is one message on each wanted channel with an address", "[no
   CHECK(messages[0].notices.at(0).values ==
         R"({"amount":null,"carrier":null,"deadline_at":null,"title":"Tent",)"
         R"("tracking_number":null,"url":null,"buyer_price":null,"seller_gets":null,)"
-        R"("cause":null,"pieces":null,"piece_price":null})");
+        R"("cause":null,"pieces":null,"piece_price":null,"bundle_size":null,)"
+        R"("outcome":null,"refund":null,"listing_id":null,"person_id":null})");
   CHECK(outcome.effects<store_row>().size() == 1);
   CHECK(with({.channels = channel_table{{"disputes", {}}}})
             .when(log, news("dispute.opened"))
@@ -86,6 +87,15 @@ TEST_CASE("an event notifies only the side that it concerns", "[notifications]")
   }
   CHECK_FALSE(notice_of(news("order.shipped").events[0], ann));
   CHECK(notice_of(news("order.shipped").events[0], bob));
+}
+
+TEST_CASE("a parcel's sender learns of its label, and its recipient of its scans",
+          "[notifications]") {
+  // In `news`, Bob is the sender, as for a return.
+  CHECK(notice_of(news("shipment.label_created").events[0], bob));
+  CHECK_FALSE(notice_of(news("shipment.label_created").events[0], ann));
+  CHECK(notice_of(news("shipment.at_pickup_point").events[0], ann));
+  CHECK_FALSE(notice_of(news("shipment.at_pickup_point").events[0], bob));
 }
 
 TEST_CASE("each side of an offer gets only its own sum", "[notifications]") {

@@ -60,6 +60,7 @@ def test_a_deferred_mail_arrives_with_valid_headers_text_and_html(start_node, sm
     assert re.fullmatch(r"<out_\w+@resalehub\.example>", mail["Message-ID"])
     assert re.fullmatch(r"<https://shop\.example/v1/unsubscribe/[\w-]+>", mail["List-Unsubscribe"])
     assert TITLE in mail.get_body(["plain"]).get_content()
+    assert "Sam paid" in mail.get_body(["plain"]).get_content()  # the buyer has this name, too
     assert "&amp; &lt;Körbchen&gt;" in mail.get_body(["html"]).get_content()
     assert "sesame" not in node.log_text()
 

@@ -69,26 +69,31 @@ TEST_CASE("each notification has texts that its event fills", "[notifications]")
     for (const auto& name : placeholders_in(rule.link))
       CHECK((name == "id" || data.contains(name)));
     const user_id recipient{1, ulid{1}};
-    data["by"] = "system";
+    data["by"] = rule.to == audience::named_side ? "buyer" : "system";
     if (type.starts_with("offer.")) data["quantity"] = 2;
     data["seller_id"] = rule.to == audience::seller ? to_text(recipient) : "";
     const auto notice = notice_of({.type = type, .data = data.dump()}, recipient).value();
     auto used = placeholders_of_key(template_key(type, "subject"));
     for (const auto part : template_text_parts)
       used.merge(placeholders_of_key(template_key(type, part)));
-    used.erase("market");
+    for (const auto* full : {"full_subject", "full_text"})
+      for (const auto& name : placeholders_of_key(template_key(type, full)))
+        if (name != "title") used.insert(name);
+    for (const auto* looked_up : {"market", "name", "items", "destination"}) used.erase(looked_up);
     for (const auto& name : used) {
-      CHECK(data.contains(name == "pieces" || name == "piece_price" ? "quantity" : name));
+      CAPTURE(name);
+      const bool is_expiry = name == "deadline_at" && type.starts_with("offer.");
+      const bool is_of_pieces = name == "pieces" || name == "piece_price";
+      CHECK(data.contains(is_expiry ? "expires_at" : is_of_pieces ? "quantity" : name));
       CHECK_THAT(notice.values, Catch::Contains('"' + name + "\":"));
     }
   }
 }
 
 TEST_CASE("the ids that notifications read in packed events have one kind", "[notifications]") {
-  const std::map<std::string, std::string> prefixes{{"seller_id", "usr_"},
-                                                    {"checkout_id", "chk_"},
-                                                    {"order_id", "ord_"},
-                                                    {"listing_id", "lst_"}};
+  const std::map<std::string, std::string> prefixes{{"seller_id", "usr_"}, {"buyer_id", "usr_"},
+                                                    {"author_id", "usr_"}, {"checkout_id", "chk_"},
+                                                    {"order_id", "ord_"},  {"listing_id", "lst_"}};
   schema_registry schemas;
   for (const auto& rule : notification_rules())
     event_type_named(rule.event_type).data_schema(schemas);

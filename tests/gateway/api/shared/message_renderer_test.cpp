@@ -10,9 +10,10 @@ namespace {
 using Catch::Contains;
 
 struct sending_market : sample_market {
-  rendered_message send(const messaging::outgoing_message& message) const {
-    return message_renderer{files, "https://shop.example"}.render(message, {document, revision},
-                                                                  {});
+  rendered_message send(const messaging::outgoing_message& message,
+                        const std::vector<notice_facts>& facts = {}) const {
+    return message_renderer{files, "https://shop.example"}.render(message, {document, revision}, {},
+                                                                  facts);
   }
   rendered_message mail(const messaging::notice& notice) const {
     return send({.channel = messaging::channel::email, .notices = {notice}});
@@ -70,6 +71,33 @@ TEST_CASE_METHOD(sending_market, "the owner's name and texts stay text", "[notif
   for (const auto& html : {sent.html.value(), page})
     CHECK_THAT(html, !Contains("<script") &&
                          Contains("<p>&lt;script&gt;<br>\nBcc: &lt;script&gt;&quot;{content}"));
+}
+
+TEST_CASE_METHOD(sending_market, "each channel says who bought what, and all of it stays text",
+                 "[notifications]") {
+  const notice_facts facts{.name = "<b>Bea",
+                           .items = {{"Tent", 2}, {"<Lamp>", 1}},
+                           .picture = picture_id{1, ulid{1}},
+                           .town = "Lyon",
+                           .country = "FR"};
+  const auto picture = "https://shop.example/v1/media/" + to_text(*facts.picture) + "?width=480";
+  const auto by = [&](messaging::channel way, const std::string& locale = "en") {
+    return send({.channel = way, .locale = locale, .notices = {sold}}, {facts});
+  };
+  const auto pushed = by(messaging::channel::push);
+  CHECK(pushed.subject == "Sold: Tent + 1 more");
+  CHECK_THAT(pushed.text, Catch::StartsWith("<b>Bea paid €1,250.05. Items: 2 × Tent, <Lamp>.") &&
+                              Contains("goes to Lyon, France."));
+  CHECK(pushed.image_url == picture);
+  CHECK_THAT(by(messaging::channel::push, "de").text, Contains("nach Lyon, Frankreich."));
+  CHECK_THAT(by(messaging::channel::sms).text, Catch::EndsWith("Sold: Tent + 1 more (<b>Bea)"));
+  CHECK_THAT(by(messaging::channel::email).html.value(),
+             Contains("<img src=\"" + picture) && !Contains("<b>Bea") && !Contains("<Lamp>"));
+
+  document.languages[0].texts["mail.order.placed.text"] = "Well done.";
+  CHECK_THAT(by(messaging::channel::push).text, Catch::StartsWith("Well done. Please ship"));
+  document.languages[0].texts["mail.order.placed.full_text"] = "Thank {name}.";
+  CHECK_THAT(by(messaging::channel::push).text, Catch::StartsWith("Thank <b>Bea. Items"));
 }
 
 TEST_CASE_METHOD(sending_market, "an SMS has plain spaces in its sums", "[notifications]") {

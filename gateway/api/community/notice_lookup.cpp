@@ -1,0 +1,173 @@
+#include "gateway/api/community/notice_lookup.hpp"
+
+#include <algorithm>
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/detached.hpp>
+
+#include "actors/catalog/listing.hpp"
+#include "actors/community/room.hpp"
+#include "actors/trade/checkout.hpp"
+#include "actors/trade/order.hpp"
+#include "base/format_codec.hpp"
+
+namespace resalehub {
+namespace {
+
+constexpr milliseconds lookup_time_max{2'000};
+
+/// The entities to read for one notice. Each reply can name entities of a later member.
+struct notice_lookup {
+  const addressed_notice* of = nullptr;
+  room_id room = {};
+  dispute_id dispute = {};
+  checkout_id checkout = {};
+  order_id order_of_return = {};
+  order_id order = {};
+  listing_id listing = {};
+  user_id person = {};
+  bool is_about_latest_return = false;
+  bool has_title = false;
+  notice_facts facts = {};
+};
+
+notice_lookup start_lookup(const addressed_notice& one) {
+  notice_lookup lookup{.of = &one};
+  const auto& notice = one.notice;
+  // An upgrade alone does not reword the notices of the data formats 5 and 6.
+  if (is_json_object(notice.values)) return lookup;
+  const auto fields = decode_any_format<messaging::notice_fields>(notice.values);
+  if (!fields) return lookup;
+  lookup.has_title = fields->title.has_value();
+  lookup.listing = fields->listing_id.value_or(listing_id{});
+  lookup.person = fields->person_id.value_or(user_id{});
+  if (!lookup.listing.is_none()) return lookup;
+  const auto linked = std::string_view{notice.link}.substr(notice.link.rfind('/') + 1);
+  lookup.room = id_from_text<room_id>(linked).value_or(room_id{});
+  lookup.dispute = id_from_text<dispute_id>(linked).value_or(dispute_id{});
+  lookup.checkout = id_from_text<checkout_id>(linked).value_or(checkout_id{});
+  lookup.order = id_from_text<order_id>(linked).value_or(order_id{});
+  lookup.listing = id_from_text<listing_id>(linked).value_or(listing_id{});
+  if (notice.name.starts_with("order.return")) lookup.order_of_return = lookup.order;
+  return lookup;
+}
+
+void add_notice_item(notice_lookup& to, const line_item& item, std::int64_t quantity) {
+  if (to.facts.items.empty()) to.listing = item.listing_id;
+  to.facts.items.push_back({.title = item.title, .quantity = quantity});
+}
+
+void take_facts(notice_lookup& to, const room::view& room) {
+  for (const auto& member : room.participants)
+    if (member != to.of->reader) to.person = member;
+  to.listing = room.context.listing_id.value_or(listing_id{});
+  to.order = room.context.order_id.value_or(order_id{});
+}
+void take_facts(notice_lookup& to, const dispute::view& dispute) {
+  to.order = dispute.details.order_id;
+}
+void take_facts(notice_lookup& to, const checkout::view& purchase) {
+  for (const auto& line : purchase.lines) add_notice_item(to, line.item, line.item.quantity);
+  if (purchase.order_ids.size() == 1) to.person = purchase.lines.front().item.seller_id;
+}
+/// The view of an order has only the items of its latest return, and after a partial arrival only
+/// the rest of them.
+void take_facts(notice_lookup& to, const std::vector<order::history_entry>& history) {
+  using enum order::milestone;
+  to.is_about_latest_return = true;
+  for (std::size_t i = 1; i < history.size(); ++i) {
+    const auto type = history[i].type;
+    const bool is_rest = type == return_incomplete ||
+                         (type == return_rejected && history[i - 1].type != return_requested);
+    if (is_rest || (type == return_requested && history[i].occurred_at > to.of->at))
+      to.is_about_latest_return = false;
+  }
+}
+void take_facts(notice_lookup& to, const order::view& sold) {
+  const bool is_seller = to.of->reader == sold.seller_id;
+  to.person = is_seller ? sold.buyer_id : sold.seller_id;
+  if (const auto& address = sold.fulfilment.address; address && is_seller) {
+    to.facts.town = address->city.value;
+    to.facts.country = address->country.value;
+  }
+  to.listing = sold.lines.front().item.listing_id;
+  if (!to.order_of_return.is_none() && !to.is_about_latest_return) return;
+  for (const auto& line : sold.lines) {
+    auto quantity = to.is_about_latest_return ? line.return_quantity : line.item.quantity;
+    if (to.of->notice.name == "order.return_requested") quantity += line.declined_quantity;
+    if (quantity > 0) add_notice_item(to, line.item, quantity);
+  }
+}
+void take_facts(notice_lookup& to, const listing::view& thing) {
+  if (thing.details.images && !thing.details.images->empty())
+    to.facts.picture = thing.details.images->front();
+  if (!to.has_title && to.facts.items.empty())
+    to.facts.items.push_back({.title = thing.details.title.value});
+}
+void take_facts(notice_lookup& to, const user::public_profile& person) {
+  to.facts.name = person.display_name;
+}
+
+/// Asks each entity that a lookup has in `member`, once for each reader.
+template <class Query, class Id>
+task<void> read_for_lookups(loop_state& loop, std::vector<notice_lookup>& lookups,
+                            Id notice_lookup::*member, steady_instant deadline) {
+  std::vector<request_envelope> requests;
+  std::vector<std::pair<notice_lookup*, std::size_t>> waiting;
+  for (auto& one : lookups) {
+    const entity_id target = one.*member;
+    if (target.is_none()) continue;
+    std::size_t at = 0;
+    while (at < requests.size() && (requests[at].to != target || requests[at].by != one.of->reader))
+      ++at;
+    if (at == requests.size())
+      requests.push_back(request_to(one.*member, Query{}, one.of->reader, deadline));
+    waiting.emplace_back(&one, at);
+  }
+  using reply = typename protocol_of<Query>::template reply_to<Query>;
+  const auto replies = co_await await_replies<reply>(loop.entities->send_all(std::move(requests)));
+  for (const auto& [one, at] : waiting)
+    if (replies[at]) take_facts(*one, *replies[at]);
+}
+
+task<void> look_up_facts_then(loop_state& loop, std::vector<addressed_notice> notices,
+                              std::function<void(std::vector<notice_facts>)> done) {
+  auto facts = co_await look_up_facts(loop, std::move(notices));
+  done(std::move(facts));
+}
+
+}  // namespace
+
+std::vector<addressed_notice> notices_of(const messaging::outgoing_message& message) {
+  std::vector<addressed_notice> notices;
+  for (const auto& one : message.notices)
+    notices.push_back({.reader = message.recipient, .notice = one, .at = message.at});
+  return notices;
+}
+
+task<std::vector<notice_facts>> look_up_facts(loop_state& loop,
+                                              std::vector<addressed_notice> notices) {
+  std::vector<notice_lookup> all;
+  for (const auto& one : notices) all.push_back(start_lookup(one));
+  const auto until = loop.shared.ports.clock.steady_now() + lookup_time_max;
+  co_await read_for_lookups<room::read>(loop, all, &notice_lookup::room, until);
+  co_await read_for_lookups<dispute::read>(loop, all, &notice_lookup::dispute, until);
+  co_await read_for_lookups<checkout::read>(loop, all, &notice_lookup::checkout, until);
+  co_await read_for_lookups<order::read_history>(loop, all, &notice_lookup::order_of_return, until);
+  co_await read_for_lookups<order::read>(loop, all, &notice_lookup::order, until);
+  co_await read_for_lookups<listing::read>(loop, all, &notice_lookup::listing, until);
+  co_await read_for_lookups<user::read_public_profile>(loop, all, &notice_lookup::person, until);
+  std::vector<notice_facts> facts;
+  for (auto& one : all) facts.push_back(std::move(one.facts));
+  co_return facts;
+}
+
+fact_finder make_fact_finder(loop_state& loop) {
+  return [&loop](const messaging::outgoing_message& message,
+                 std::function<void(std::vector<notice_facts>)> done) {
+    boost::asio::co_spawn(loop.executor,
+                          look_up_facts_then(loop, notices_of(message), std::move(done)),
+                          boost::asio::detached);
+  };
+}
+
+}  // namespace resalehub

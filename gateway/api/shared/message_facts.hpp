@@ -1,0 +1,33 @@
+#pragma once
+/// The facts that a notice shows but does not store: names, pictures and places. They are looked up
+/// each time (gateway/api/community/notice_lookup.hpp), so they follow a change or an erasure.
+/// Values, any thread.
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "actors/ports/messaging.hpp"
+
+namespace resalehub {
+
+struct notice_item {
+  std::string title;
+  std::int64_t quantity = 1;
+};
+
+/// Each member is empty if it is unknown.
+struct notice_facts {
+  std::string name = {};                ///< of the other person
+  std::vector<notice_item> items = {};  ///< that the notice is about
+  std::optional<picture_id> picture = {};
+  std::string town = {};     ///< to which the parcel goes
+  std::string country = {};  ///< of the town, such as "DE"
+};
+
+/// Calls `done` once, on any thread, with the facts of each notice of the message.
+using fact_finder = std::function<void(const messaging::outgoing_message& message,
+                                       std::function<void(std::vector<notice_facts>)> done)>;
+
+}  // namespace resalehub
