@@ -8,6 +8,7 @@ import type { Listing, Question, QuestionPage } from '../api/types';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
+import { hasDraft } from '../ui/drafts';
 import { Field, Form } from '../ui/forms/form';
 import { ModerationNote, ReportButton } from '../ui/moderation';
 import { More } from '../ui/more';
@@ -16,7 +17,6 @@ import { usePages } from '../ui/rows';
 
 export function Questions({ listing, isOwn }: { listing: Listing; isOwn: boolean }) {
   const t = useTexts();
-  const me = useMe();
   const client = useQueryClient();
   const key = ['questions', listing.id];
   const path = { id: listing.id };
@@ -32,8 +32,10 @@ export function Questions({ listing, isOwn }: { listing: Listing; isOwn: boolean
   return (
     <section className="questions" aria-labelledby="questions">
       <h2 id="questions">{t.questions.title}</h2>
-      {me && !isOwn && (
+      {!isOwn && (
         <Form
+          draft={`question ${listing.id}`}
+          needsAccount
           submit={t.questions.send}
           isSecondary
           resets
@@ -74,7 +76,6 @@ function QuestionItem({
 }) {
   const t = useTexts();
   const me = useMe();
-  const [isAnswering, setAnswering] = useState(false);
   return (
     <li className="question">
       <p className="question-text">{question.text}</p>
@@ -94,6 +95,26 @@ function QuestionItem({
         )}
       </p>
       {(question.status === 'pending' || question.status === 'rejected') && <ModerationNote status={question.status} />}
+      <QuestionAnswer question={question} isSeller={isOwn} onAnswered={onAnswered} />
+    </li>
+  );
+}
+
+/** The answer, or for the seller the way to give it. */
+export function QuestionAnswer({
+  question,
+  isSeller,
+  onAnswered,
+}: {
+  question: Question;
+  isSeller: boolean;
+  onAnswered: () => unknown;
+}) {
+  const t = useTexts();
+  const draft = `answer ${question.id}`;
+  const [isAnswering, setAnswering] = useState(() => hasDraft(draft));
+  return (
+    <>
       {question.answer && (
         <blockquote>
           <span className="hidden">{t.questions.answer}: </span>
@@ -101,11 +122,12 @@ function QuestionItem({
           <ModerationNote status={question.answer_status} />
         </blockquote>
       )}
-      {isOwn && question.status === 'approved' && !isAnswering && (
+      {isSeller && question.status === 'approved' && !isAnswering && (
         <Button onPress={() => setAnswering(true)}>{t.questions.reply}</Button>
       )}
       {isAnswering && question.status === 'approved' && (
         <Form
+          draft={draft}
           submit={t.questions.sendAnswer}
           onSubmit={async ({ text = '' }) => {
             await bodyOf(
@@ -117,6 +139,6 @@ function QuestionItem({
           <Field name="text" label={t.questions.answer} rows={2} isRequired autoFocus maxLength={1000} />
         </Form>
       )}
-    </li>
+    </>
   );
 }

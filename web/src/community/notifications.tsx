@@ -1,18 +1,46 @@
 /** The inbox. Notifications count as read when they are shown, and stay highlighted until the page is left. */
 import './notifications.css';
 
+import { useInfiniteQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { Link } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
 import { reload } from '../api/queries';
+import type { NotificationPage } from '../api/types';
 import { formatRecent } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { currentLanguage, useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
-import { useNotifications } from '../ui/bell';
+import { Icon, type IconName } from '../ui/icons';
 import { More } from '../ui/more';
 import { Load, Message, Page, PageHeading } from '../ui/page';
+import { Photo } from '../ui/photo';
 import { PushSwitch } from '../ui/push';
+
+/** For a notification without a picture, by the first part of its type. */
+const icons: Record<string, IconName> = {
+  order: 'orders',
+  order_group: 'orders',
+  shipment: 'truck',
+  offer: 'tag',
+  room: 'messages',
+  question: 'messages',
+  review: 'star',
+  wishlist: 'heart',
+  dispute: 'warning',
+  user: 'shield',
+};
+
+function useNotifications() {
+  const locale = currentLanguage();
+  return useInfiniteQuery({
+    queryKey: ['notifications', locale],
+    queryFn: ({ pageParam }): Promise<NotificationPage> =>
+      bodyOf(api.GET('/v1/notifications', { params: { query: { locale, cursor: pageParam || undefined } } })),
+    initialPageParam: '',
+    getNextPageParam: (last) => (last.page.has_more ? last.page.next_cursor : undefined),
+  });
+}
 
 export default function Notifications() {
   const t = useTexts().notifications;
@@ -47,16 +75,21 @@ export default function Notifications() {
             <ul className="rows">
               {all.map((one) => (
                 <li key={one.id}>
-                  <Link className="row" to={one.link}>
+                  <Link className="row inbox-row" to={one.link}>
+                    <span className="inbox-picture">
+                      <Photo id={one.image} sizes="3.5rem">
+                        <Icon name={icons[one.type.split('.')[0] ?? ''] ?? 'bell'} />
+                      </Photo>
+                    </span>
                     <span className="row-text">
                       <strong>{one.subject}</strong>
                       <span className="quiet">{one.text}</span>
-                    </span>
-                    <span className="inbox-time">
-                      <time className="quiet" dateTime={one.created_at}>
-                        {formatRecent(one.created_at)}
-                      </time>
-                      {one.seq > readBefore && <span className="count">{t.isNew}</span>}
+                      <span className="inbox-time">
+                        <time className="quiet" dateTime={one.created_at}>
+                          {formatRecent(one.created_at)}
+                        </time>
+                        {one.seq > readBefore && <span className="count">{t.isNew}</span>}
+                      </span>
                     </span>
                   </Link>
                 </li>

@@ -4,9 +4,11 @@ import { NavLink } from 'react-router-dom';
 
 import { listingQuery, orderQuery, roomsQuery, useMe } from '../api/queries';
 import type { Room } from '../api/types';
-import { formatRecent } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { formatMoney, formatRecent } from '../texts/format';
+import { textOf, useTexts } from '../texts/language';
+import { isAgreed, offerQuery } from '../trade/offer_query';
 import { Avatar } from './avatar';
+import { LinePicture } from './line_picture';
 import { More } from './more';
 import { Load, Message } from './page';
 
@@ -17,22 +19,33 @@ export function usePartner(room: Room | undefined) {
 }
 
 /** Returns the subject of a conversation: a listing, or the first line of an order. */
-export function useSubject({ context }: Room) {
+function useSubject({ context, latest_order_id }: Room) {
   const t = useTexts();
-  const order = useQuery({ ...orderQuery(context.order_id ?? ''), enabled: !!context.order_id });
-  const line = order.data?.lines[0];
-  const listingId = context.listing_id ?? line?.listing_id ?? '';
-  const listing = useQuery({
-    ...listingQuery(listingId),
-    enabled: !!context.listing_id,
-    staleTime: 300_000,
-    retry: false,
-  });
+  const id = context.listing_id ?? '';
+  const listing = useQuery({ ...listingQuery(id), enabled: !!id, staleTime: 300_000, retry: false });
+  // The order still has the title of a deleted listing.
+  const orderId = context.order_id ?? (listing.isError ? latest_order_id : null) ?? '';
+  const line = useQuery({ ...orderQuery(orderId), enabled: !!orderId }).data?.lines[0];
   return {
-    listingId,
+    listingId: id || line?.listing_id,
     title: line ? `${t.orders.order}: ${line.title}` : (listing.data?.title ?? ''),
-    address: context.order_id ? `/orders/${context.order_id}` : `/listings/${listingId}`,
   };
+}
+
+/** Returns the latest offer in a few words, if it is newer than the last message or waits for this person. */
+function useOfferNews(room: Room) {
+  const t = useTexts();
+  const me = useMe();
+  const offer = useQuery({ ...offerQuery(room.latest_offer_id ?? ''), enabled: !!room.latest_offer_id }).data;
+  if (!offer) return undefined;
+  const price = formatMoney(offer.amount);
+  if (offer.allowed_actions.includes('accept')) return { text: t.messages.news.answer({ price }), isDue: true };
+  const total = formatMoney({ ...offer.buyer_price, amount: offer.buyer_price.amount * offer.quantity });
+  if (isAgreed(offer) && offer.buyer_id === me?.id) return { text: t.offers.payNow({ price: total }), isDue: true };
+  if (room.updated_at === room.last_message?.created_at) return undefined;
+  if (offer.status.startsWith('pending')) return { text: t.messages.news.waiting({ price }), isDue: false };
+  if (isAgreed(offer)) return { text: t.messages.news.agreed({ price }), isDue: false };
+  return { text: `${price} · ${textOf(t.offers.statuses, offer.status)}`, isDue: false };
 }
 
 export function RoomList({ rooms }: { rooms: Room[] }) {
@@ -50,22 +63,24 @@ function RoomItem({ room }: { room: Room }) {
   const me = useMe();
   const partner = usePartner(room);
   const subject = useSubject(room);
-  const last = room.last_message;
+  const news = useOfferNews(room);
+  const last = news && room.unread === 0 ? null : room.last_message;
   return (
     <li>
-      <NavLink className={room.unread > 0 ? 'room unread' : 'room'} to={`/messages/${room.id}`}>
+      <NavLink className={room.unread > 0 || news?.isDue ? 'room unread' : 'room'} to={`/messages/${room.id}`}>
         <Avatar id={partner?.id ?? ''} name={partner?.display_name ?? ''} />
         <span className="room-text">
           <strong>{partner?.display_name}</strong>
           <span className="room-subject">{subject.title}</span>
           <span className="room-last">
+            {!last && news?.text}
             {last && last.sender_id === me?.id && `${t.messages.you}: `}
             {last?.case_id && t.moderation.hiddenMessage}
             {last?.deleted ? t.messages.deleted : last?.text || (last?.image && t.pictures.one)}
           </span>
         </span>
         <span className="room-side">
-          {last && <time dateTime={last.created_at}>{formatRecent(last.created_at)}</time>}
+          <time dateTime={room.updated_at}>{formatRecent(room.updated_at)}</time>
           {room.unread > 0 && (
             <span className="count">
               {room.unread} <span className="hidden">{t.messages.unread}</span>
@@ -73,6 +88,7 @@ function RoomItem({ room }: { room: Room }) {
           )}
         </span>
       </NavLink>
+      {subject.listingId && <LinePicture id={subject.listingId} />}
     </li>
   );
 }
