@@ -39,6 +39,8 @@ SIMULATED_SEEDS_SANITIZED = 100  # a run takes ten times as long
 SPLIT_SEEDS = 12  # with splits and merges; `./test sim --splits --seeds 1000` is the full check
 RESIZING_SEEDS = 12  # with automatic splits and merges; the full check has 5,000 seeds
 FEE_SEEDS = 30  # with changing fee rules; the full check has 2,000 seeds
+BUNDLE_SEEDS = 10  # with bundles, discounts and shipping labels; the full check has 2,000 seeds
+EVIDENCE_SEEDS = 10  # with sold listings that change, and photos in disputes
 STRAGGLER_SEEDS = 4  # with late syncs and late responses
 FIELD_SEEDS = 12  # with field filters in searches
 SEARCH_AID_SEEDS = 10  # with places, and searches that found nothing
@@ -53,6 +55,7 @@ BROKEN_VARIANTS = {
     "money": ["transfer_repeated", "refund_counted_twice", "earning_claimed_twice",
               "late_success_ignored", "claims_ignored", "webhook_lost"],
     "books": ["fee_posted_twice", "immediate_capture_kept"],
+    "deals": ["label_bought_twice", "bundle_partly_reserved"],
     "operations": ["clock_unguarded", "backup_misses_erasures"],
     "splits": ["move_misses_writes", "feed_barrier_ignored"],
 }
@@ -288,6 +291,12 @@ def simulation_jobs(folder, sanitizer, name, output):
     command = [str(program), "--workloads", "fees", "--seeds", str(FEE_SEEDS),
                "--jobs", str(os.cpu_count() or 1)]
     yield Job("simulated fees", command, output / "fees.none", parse_simulation)
+    command = [str(program), "--workloads", "bundles,labels", "--seeds", str(BUNDLE_SEEDS),
+               "--jobs", str(os.cpu_count() or 1)]
+    yield Job("simulated bundles and labels", command, output / "bundles.none", parse_simulation)
+    command = [str(program), "--workloads", "evidence", "--seeds", str(EVIDENCE_SEEDS),
+               "--jobs", str(os.cpu_count() or 1)]
+    yield Job("simulated evidence", command, output / "evidence.none", parse_simulation)
     command = [str(program), "--workloads", "stragglers", "--seeds", str(STRAGGLER_SEEDS)]
     yield Job("simulated stragglers", command, output / "stragglers.none", parse_simulation)
 

@@ -122,8 +122,9 @@ def test_the_thread_sanitizer_skips_only_the_simulation(tmp_path):
     assert names("thread") == ["storage_test"]
     assert names("address") == ["simulation", "simulated splits", "simulated resizing",
                                 "simulated wrong clocks", "simulated field filters",
-                                "simulated search aids", "simulated fees", "simulated stragglers",
-                                "kit_test", "storage_test"]
+                                "simulated search aids", "simulated fees",
+                                "simulated bundles and labels", "simulated evidence",
+                                "simulated stragglers", "kit_test", "storage_test"]
 
 
 def test_a_name_selects_a_component_or_matching_cases_tags_and_files():

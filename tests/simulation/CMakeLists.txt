@@ -63,6 +63,9 @@ add_library(resalehub_simulated_cluster STATIC
   workloads/changing_fees.cpp
   workloads/client_workload.cpp
   workloads/deadline_workload.cpp
+  workloads/deals/bundle_workload.cpp
+  workloads/deals/evidence_workload.cpp
+  workloads/deals/parcel_labels.cpp
   workloads/email_workload.cpp
   workloads/erasure_workload.cpp
   workloads/feed_workload.cpp
@@ -110,6 +113,8 @@ set(breakable_rules
   actors/money/payment_flow.cpp
   actors/money/payout.cpp
   actors/money/provider_event.cpp
+  actors/shipping/shipment.cpp
+  actors/trade/offer_items.cpp
 )
 list(TRANSFORM breakable_rules PREPEND ${PROJECT_SOURCE_DIR}/)
 # In their library these need object files of their own, which the linker can leave out.

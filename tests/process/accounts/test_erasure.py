@@ -91,7 +91,11 @@ def trade_and_quarrel(buyer, seller, listing):
     for one, side in ((buyer, "buyer"), (seller, "seller")):
         one.api.post_with_key(f"{order}/reviews",
                               {"rating": 2, "text": one.canary(f"review as {side}")}).expect(201)
-    buyer.api.post(f"{order}/request-return", {"reason": buyer.canary("return")}).expect(200)
+    seller.edit(listing, description=seller.canary("later description"))  # keeps the sold one
+    photo = pictures.upload(buyer, pictures.encode(pictures.photograph(order, (160, 120), 4)))
+    buyer.canary["evidence"] = pictures.download(buyer.api, photo)[2000:2030]
+    buyer.api.post(f"{order}/request-return",
+                   {"reason": buyer.canary("return"), "photos": [photo["id"]]}).expect(200)
     seller.api.post(f"{order}/reject-return", {"reason": seller.canary("rejection")}).expect(200)
     dispute = buyer.api.post_with_key(f"{order}/disputes", {
         "reason": "damaged", "description": buyer.canary("claim")}).expect(201)["id"]
@@ -119,6 +123,8 @@ def test_no_file_of_any_node_has_a_canary_after_a_deletion_and_a_purge(figure):
             listing = sell_with_picture(seller)
             room = talk(buyer, seller, listing)
             order = trade_and_quarrel(buyer, seller, listing)
+            if seller is leaving:
+                purchase = order
         books.verify(cluster[0].admin)
         canary = leaving.canary
 
@@ -153,6 +159,7 @@ def test_no_file_of_any_node_has_a_canary_after_a_deletion_and_a_purge(figure):
         exported = staying.canary.found_in(export(staying).values())
         assert exported == set(staying.canary) - {"webp"}
         assert staying.api.get(order).expect(200)["buyer"] == {"id": leaving.id, "display_name": ""}
+        assert staying.api.get(f"{purchase}/items").expect(200)["data"] == []
         assert {one["text"] for one in staying.messages(room)} == {
             "", staying.canary("message as seller")}
         assert Person(staying.market, "Again", leaving.email).id != leaving.id

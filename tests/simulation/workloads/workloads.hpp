@@ -29,11 +29,14 @@ std::unique_ptr<workload> make_field_search_workload(simulated_cluster& cluster)
 std::unique_ptr<workload> make_search_aids_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bicycle_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bargain_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_bundle_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_purchase_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_money_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_history_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_fee_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_label_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_erasure_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_evidence_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_feed_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_notification_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_sign_in_workload(simulated_cluster& cluster);
@@ -49,7 +52,7 @@ struct workload_row {
   std::unique_ptr<workload> (*make)(simulated_cluster& cluster);
 };
 /// No seed draws the first rows: `--splits` and `--resizing` add some, `--workloads` the others.
-inline constexpr std::size_t undrawn_workloads = 7;
+inline constexpr std::size_t undrawn_workloads = 10;
 inline constexpr std::array workload_rows{
     workload_row{"splits", make_split_workload},
     workload_row{"resizing", make_resizing_workload},
@@ -57,6 +60,9 @@ inline constexpr std::array workload_rows{
     workload_row{"fees", make_fee_workload},
     workload_row{"fields", make_field_search_workload},
     workload_row{"search_aids", make_search_aids_workload},
+    workload_row{"bundles", make_bundle_workload},
+    workload_row{"labels", make_label_workload},
+    workload_row{"evidence", make_evidence_workload},
     workload_row{"stragglers", make_straggler_workload},
     workload_row{"registers", make_register_workload},
     workload_row{"emails", make_email_workload},

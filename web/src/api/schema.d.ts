@@ -512,14 +512,14 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/v1/admin/orders/{id}/items/{line}/pictures/{number}": {
+    "/v1/admin/orders/{id}/items/{line_id}/pictures/{number}": {
         parameters: {
             query?: never;
             header?: never;
             path?: never;
             cookie?: never;
         };
-        get: operations["get_v1_admin_orders_id_items_line_pictures_number"];
+        get: operations["get_v1_admin_orders_id_items_line_id_pictures_number"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3440,14 +3440,14 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/v1/orders/{id}/items/{line}/pictures/{number}": {
+    "/v1/orders/{id}/items/{line_id}/pictures/{number}": {
         parameters: {
             query?: never;
             header?: never;
             path?: never;
             cookie?: never;
         };
-        get: operations["get_v1_orders_id_items_line_pictures_number"];
+        get: operations["get_v1_orders_id_items_line_id_pictures_number"];
         put?: never;
         post?: never;
         delete?: never;
@@ -7983,7 +7983,7 @@ export interface operations {
             };
         };
     };
-    get_v1_admin_orders_id_items_line_pictures_number: {
+    get_v1_admin_orders_id_items_line_id_pictures_number: {
         parameters: {
             query?: {
                 width?: number;
@@ -7991,7 +7991,7 @@ export interface operations {
             header?: never;
             path: {
                 id: string;
-                line: string;
+                line_id: string;
                 number: string;
             };
             cookie?: never;
@@ -15163,7 +15163,7 @@ export interface operations {
             };
         };
     };
-    get_v1_orders_id_items_line_pictures_number: {
+    get_v1_orders_id_items_line_id_pictures_number: {
         parameters: {
             query?: {
                 width?: number;
@@ -15171,7 +15171,7 @@ export interface operations {
             header?: never;
             path: {
                 id: string;
-                line: string;
+                line_id: string;
                 number: string;
             };
             cookie?: never;

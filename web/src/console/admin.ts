@@ -25,6 +25,14 @@ export async function call<T>(path: string, method = 'GET', body?: object, field
   return content;
 }
 
+export async function fetchFile(path: string): Promise<Blob> {
+  const token = sessionStorage.getItem('admin_token');
+  const headers: HeadersInit = token ? { Authorization: `Bearer ${token}` } : {};
+  const response = await fetch(path, { headers, signal: AbortSignal.timeout(15_000) });
+  if (!response.ok) throw new Error(`Status ${response.status}`);
+  return response.blob();
+}
+
 export const pollMs = 1000;
 
 export const useAdmin = <T>(path: string, refetchInterval?: number) =>
