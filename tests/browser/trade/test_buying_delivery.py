@@ -41,6 +41,8 @@ def test_the_postage_follows_the_address_and_an_unserved_country_is_refused(brow
     with page.expect_response(lambda response: response.request.method == "PATCH"):
         page.get_by_role("radio", name="To a pick-up point").click()
     button(page, f"Pay {in_euros(4500 + at_home)}").click()
+    expect(heading(page, "It is yours")).to_be_visible()
+    assert page.evaluate("scrollY") == 0
     link(page, "See your order").click()
     expect(page.get_by_text("Corner Shop").first).to_be_visible()
 

@@ -52,6 +52,10 @@ export default function CheckoutPage() {
   });
   const status = query.data?.status ?? '';
   const hasOwnHeading = final.includes(status) || query.data?.is_payment_clearing;
+  // On a phone the button that pays is far below the message that follows it.
+  useEffect(() => {
+    if (hasOwnHeading) scrollTo(0, 0);
+  }, [hasOwnHeading]);
   return (
     <Page title={status === 'completed' ? t.checkout.bought : t.checkout.title} ownHeading={hasOwnHeading}>
       <Load query={query} ghost={<Loading shape="block" count={2} />}>
