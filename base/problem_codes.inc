@@ -90,6 +90,8 @@ RESALEHUB_CODE(checkout_completed, 409, false, "The purchase is already complete
     "Nothing is left to do: the orders exist. Start a new cart to buy more.")
 RESALEHUB_CODE(currency_mismatch, 409, false, "The prices are in different currencies",
     "Buy items with different currencies in separate carts.")
+RESALEHUB_CODE(delivery_unavailable, 409, false, "The items cannot be delivered this way",
+    "The member meta names the seller and the country. Choose another address or method.")
 RESALEHUB_CODE(coupon_unavailable, 409, false, "The coupon cannot be used",
     "The member meta names the coupon and the reason. Buy without this coupon.")
 RESALEHUB_CODE(cursor_expired, 410, false, "The cursor has expired",

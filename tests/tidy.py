@@ -12,8 +12,8 @@ import sys
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 
-AREAS = ["market", "accounts", "catalog", "money", "trade", "community", "promotion", "staff",
-         "integration"]
+AREAS = ["market", "accounts", "catalog", "money", "shipping", "trade", "community", "promotion",
+         "staff", "integration"]
 # A folder may include itself and the folders above it in this list.
 FOLDERS = [
     "base", "config", "storage",
@@ -29,7 +29,7 @@ FOLDERS = [
     "app",
 ]
 # Their subfolders have no order among themselves.
-ONE_COMPONENT = r"(base|actors/runtime|gateway/providers|app)/"
+ONE_COMPONENT = r"(base|actors/runtime|actors/trade|gateway/providers|app)/"
 FILES_MAX = 50  # in one folder
 OUTSIDE = r"tests/|bench/"  # may include anything
 RULES_OF_ENTITIES = r"actors/(?!runtime/)|cluster/placement/"

@@ -198,7 +198,7 @@ def test_every_keyed_operation_declares_its_idempotency_key(document):
                      "/v1/api-keys", "/v1/api-keys/{id}/rotate", "/v1/admin/approvals",
                      "/v1/admin/rules", "/v1/admin/cases/{id}/decide", "/v1/support-tickets",
                      "/v1/support-tickets/{id}/messages", "/v1/admin/support-tickets/{id}/messages",
-                     "/v1/payments", "/v1/payments/{id}/confirm",
+                     "/v1/payments", "/v1/payments/{id}/confirm", "/v1/offers",
                      "/v1/listings/{id}/offers", "/v1/carts/{id}/merge", "/v1/orders/{id}/reviews",
                      "/v1/listings/{id}/questions", "/v1/carts/{id}/items", "/v1/checkouts",
                      "/v1/checkouts/{id}/reserve", "/v1/checkouts/{id}/complete", "/v1/rooms"}

@@ -77,6 +77,8 @@ std::vector<std::string> workloads_for(bug which) {
     case timer_twice: return {"timers"};
     case fan_out_not_retried:
     case feed_duplicates_appended: return {"feed"};
+    case bundle_partly_reserved: return {"bundles"};
+    case label_bought_twice: return {"labels"};
     case version_unchecked: return {"carts"};
     case erased_entity_stays_loaded: return {"erasures"};
     case fee_posted_twice:
