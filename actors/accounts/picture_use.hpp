@@ -1,5 +1,5 @@
 #pragma once
-/// The part of a picture (picture.hpp) that listings, accounts and chat rooms need. They report
+/// The part of a picture (picture.hpp) that the entities which show it need. They report
 /// each use, because a picture that nothing shows is deleted. Pure functions, any thread.
 
 #include <algorithm>
@@ -21,6 +21,12 @@ struct count_use {
 struct count_hidden_use {
   std::int64_t change;
 };
+/// Counts a use and hides it, from data format 7 on. An order or a dispute keeps the picture in
+/// this way, and the gateway shows it only to those who may read them.
+struct count_private_use {
+  std::int64_t change;
+};
+RESALEHUB_DESCRIBE(count_private_use, change)
 RESALEHUB_DESCRIBE(count_use, change)
 RESALEHUB_DESCRIBE(count_hidden_use, change)
 

@@ -196,6 +196,12 @@ decision_result handle(const state&, const count_hidden_use& c, const context&) 
   return acknowledge({c});
 }
 
+decision_result handle(const state& s, const count_private_use& c, const context& ctx) {
+  auto d = handle(s, count_use{c.change}, ctx);
+  d->events.emplace_back(count_hidden_use{c.change});
+  return d;
+}
+
 decision_result handle(const state& s, const collect&, const context& ctx) {
   if (s.uses > 0) return acknowledge();
   const auto due = s.touched_at + s.terms.unused_ms;
@@ -217,6 +223,7 @@ RESALEHUB_SENDERS(sent<announce>{sent_by::person},
                   sent<begin_storing, store_chunk, finish, refuse>{sent_by::gateway},
                   sent<count_use, count_hidden_use>{sent_by::person |
                                                     sent_by::entity<listing_id, room_id>},
+                  sent<count_private_use>{sent_by::entity<listing_id, order_id, dispute_id>},
                   sent<moderation::verdict>{sent_by::entity<moderation::case_id>},
                   sent<sweep, collect, erase_person>{sent_by::self})
 

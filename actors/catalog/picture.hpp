@@ -97,7 +97,7 @@ struct state {
   moderation::standing standing;
   std::uint64_t version = 0;
 
-  /// Once moderation has hidden a use, the picture needs a visible one. So deleting a rejected
+  /// Once a use was hidden or private, the picture needs a visible one. So deleting a rejected
   /// listing does not bring its pictures back.
   bool is_public() const { return standing.is_public() && (!hidden_uses || uses > *hidden_uses); }
   bool is_open(std::uint64_t number) const { return open_since && number == upload; }
@@ -211,7 +211,7 @@ RESALEHUB_PROTOCOL(
     picture_id, view,
     command_list<client_reply<view, finish>, internal_reply<grant, announce>,
                  no_reply<begin_storing, store_chunk, refuse, sweep, collect, count_use,
-                          count_hidden_use, moderation::verdict, erase_person>>,
+                          count_hidden_use, moderation::verdict, erase_person, count_private_use>>,
     query_list<internal_reply<state, read_state>, no_reply<check_usable>,
                internal_reply<moderation::submission, moderation::read_reported>>)
 

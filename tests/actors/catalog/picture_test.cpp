@@ -46,6 +46,17 @@ TEST_CASE("a picture is ready only with all of its chunks", "[picture]") {
   ready().when(gateway_caller, finish{1}).refused(code::upload_url_used);
 }
 
+TEST_CASE("a picture that only an order or a dispute shows is kept, but not public", "[picture]") {
+  auto one = ready().after(bicycle, count_use{1}).after(nth<order_id>(1), count_private_use{1});
+  CHECK(one.state().is_public());
+  one.after(bicycle, count_use{-1}).at(noon + 3 * day).when(self, collect{}).then();
+  CHECK_FALSE(one.state().is_public());
+  one.when(ann, count_private_use{-1}).refused(code::not_found);
+  one.after(nth<order_id>(1), count_private_use{-1}).at(noon + 6 * day);
+  CHECK_FALSE(one.state().is_public());
+  one.when(self, collect{}).then(deleted{});
+}
+
 TEST_CASE("WebP copies are stored and deleted with the other files", "[picture]") {
   const auto stored_in = [](store_kind store) {
     return given_picture{self}
