@@ -12,13 +12,17 @@ std::vector<room_id> evidence_rooms(const order::view& sold, market_parts parts)
   return rooms;
 }
 
-std::vector<statement> evidence_of(const order::view& sold, std::vector<room::message> messages) {
+chat_evidence evidence_of(const order::view& sold, std::vector<room::message> messages,
+                          std::uint32_t format) {
   std::ranges::stable_sort(messages, std::greater{}, &room::message::created_at);
-  std::vector<statement> copies;
+  chat_evidence out;
+  auto& copies = out.conversation;
   std::size_t bytes = 0;
   for (auto& one : messages) {
     if (copies.size() == evidence_messages_max || bytes >= evidence_bytes_max) break;
-    if (one.text.empty()) continue;
+    if (one.image && has_kept_sales(format) && out.photos.size() < evidence_photos_max)
+      out.photos.push_back({.picture = *one.image, .statement = copies.size()});
+    else if (one.text.empty()) continue;
     bytes += one.text.size();
     copies.push_back({.by = one.sender_id == sold.buyer_id ? role::buyer : role::seller,
                       .text = std::move(one.text),
@@ -26,7 +30,8 @@ std::vector<statement> evidence_of(const order::view& sold, std::vector<room::me
                       .from_chat = true});
   }
   std::ranges::reverse(copies);
-  return copies;
+  for (auto& one : out.photos) one.statement = copies.size() - 1 - *one.statement;
+  return out;
 }
 
 }  // namespace resalehub::dispute

@@ -10,10 +10,18 @@ namespace resalehub::dispute {
 inline constexpr std::size_t evidence_rooms_max = 10;
 inline constexpr std::uint32_t evidence_messages_max = 200;
 inline constexpr std::size_t evidence_bytes_max = 128 * 1024;
+inline constexpr std::size_t evidence_photos_max = 20;
+
+struct chat_evidence {
+  std::vector<statement> conversation;  ///< oldest first
+  std::vector<attachment> photos;
+};
 
 /// Returns the rooms about the order and about its listings.
 std::vector<room_id> evidence_rooms(const order::view& sold, market_parts parts);
-/// Returns the latest messages that have a text, oldest first.
-std::vector<statement> evidence_of(const order::view& sold, std::vector<room::message> messages);
+/// Returns the latest messages that have a text or a picture. Before data format 7, a dispute takes
+/// no pictures.
+chat_evidence evidence_of(const order::view& sold, std::vector<room::message> messages,
+                          std::uint32_t format = data_format);
 
 }  // namespace resalehub::dispute

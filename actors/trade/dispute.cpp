@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/accounts/picture_use.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/decision_draft.hpp"
 #include "actors/entity/refusals.hpp"
@@ -15,7 +16,19 @@ namespace resalehub::dispute {
 std::string messages_index(const dispute_id& id) { return "messages/" + to_text(id); }
 std::string evidence_index(const dispute_id& id) { return "evidence/" + to_text(id); }
 
+std::optional<problem> check_photos(const std::vector<picture_id>& photos) {
+  if (photos.size() > photos_per_request_max)
+    return invalid_field("/photos", code::out_of_range, "must have at most 10 pictures");
+  if (std::set(photos.begin(), photos.end()).size() != photos.size())
+    return invalid_field("/photos", code::validation_failed, "must have each picture only once");
+  return std::nullopt;
+}
+
 namespace {
+
+std::string photo_path(const state& s, std::size_t number) {
+  return "/v1/disputes/" + to_text(s.details.id) + "/photos/" + std::to_string(number);
+}
 
 constexpr auto table = make_state_machine<phase>({
     {phase::absent, action<open>, role::saga, phase::awaiting_seller},
@@ -138,6 +151,9 @@ void apply_event(state& s, const appeal_waived& e) {
 }
 void apply_event(state& s, const became_final&) { s.phase = phase::closed; }
 void apply_event(state& s, const order_reported& e) { s.reported = e.report; }
+void apply_event(state& s, const photos_added& e) {
+  s.photos.insert(s.photos.end(), e.photos.begin(), e.photos.end());
+}
 
 }  // namespace
 
@@ -160,6 +176,18 @@ struct draft : decision_draft<state, event, apply> {
   }
   void decide_finally(const remedy& what, basis why) {
     add(decided{.resolution = {.remedy = what, .basis = why, .resolved_at = ctx.now}});
+  }
+  /// Keeps the pictures for the dispute, and returns their paths.
+  std::vector<std::string> attach(const picture::id_list& pictures, role by, bool is_of_claim) {
+    std::vector<std::string> paths;
+    photos_added e;
+    for (const auto& one : pictures) {
+      e.photos.push_back({.picture = one, .by = by, .is_of_claim = is_of_claim});
+      paths.push_back(photo_path(s, s.photos.size() + e.photos.size()));
+    }
+    if (!pictures.empty()) add(std::move(e));
+    picture::report_uses<picture::count_private_use>({}, pictures, made.effects);
+    return paths;
   }
   void store(std::string index, const statement& one) {
     made.effects.push_back(
@@ -191,28 +219,52 @@ refusal handle(draft& d, const report_order& c) {
 refusal handle(draft& d, const open& c) {
   if (d.s.phase != phase::absent) return {};
   d.add(opened{.details = c.details, .terms = c.terms});
-  for (const auto& one : c.conversation) d.store(evidence_index(c.details.id), one);
+  const auto pictures_of = [&](std::optional<std::uint64_t> position) {
+    picture::id_list found;
+    for (const auto& one : c.photos)
+      if (one.statement == position) found.push_back(one.picture);
+    return found;
+  };
+  d.attach(pictures_of(std::nullopt), c.details.opened_by, true);
+  for (std::size_t i = 0; i < c.conversation.size(); ++i) {
+    auto one = c.conversation[i];
+    one.photos = d.attach(pictures_of(i), one.by, false);
+    d.store(evidence_index(c.details.id), one);
+  }
   if (c.details.opened_by != role::buyer) d.add(referred{});
   return handle(d, c.report);
 }
 
-refusal add_statement(draft& d, std::string index, const std::string& text) {
-  const auto digest = derive_request_id(index, text);
+refusal add_statement(draft& d, std::string index, const std::string& text,
+                      const picture::id_list& pictures = {}) {
+  const auto digest = derive_request_id(index, pictures.empty() ? text : text + packed(pictures));
   const auto so_far = d.s.authors[d.who];
   if (so_far.last_digest == digest) return {};
   if (so_far.statements == statements_max)
     return problem{code::limit_exceeded, "you cannot add more to this dispute"}.with(
         "max", statements_max);
+  const auto photos = std::ranges::count(d.s.photos, d.who, &photo::by) + std::ssize(pictures);
+  if (!pictures.empty() && photos > photos_max)
+    return problem{code::limit_exceeded, "you cannot add more photos to this dispute"}.with(
+        "max", photos_max);
   d.advance();
   d.add(statement_added{.by = d.who, .digest = digest});
-  d.store(std::move(index), {.by = d.who, .text = text, .created_at = d.ctx.now});
+  auto paths = d.attach(pictures, d.who, false);
+  d.store(std::move(index),
+          {.by = d.who, .text = text, .created_at = d.ctx.now, .photos = std::move(paths)});
   return {};
 }
 refusal handle(draft& d, const post_message& c) {
   return add_statement(d, messages_index(d.s.details.id), c.body.text.value);
 }
 refusal handle(draft& d, const add_evidence& c) {
-  return add_statement(d, evidence_index(d.s.details.id), c.body.text.value);
+  const auto pictures = c.body.photos.value_or(picture::id_list{});
+  if (!pictures.empty()) TRY_VOID(require_format(d.ctx.format, 7));
+  else if (!c.body.text)
+    return invalid_field("/text", code::validation_failed, "is required without photos");
+  TRY_VOID(check_photos(pictures));
+  return add_statement(d, evidence_index(d.s.details.id), c.body.text ? c.body.text->value : "",
+                       pictures);
 }
 
 refusal handle(draft& d, const propose& c) {
@@ -350,6 +402,10 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 // -- ask, show, index -----------------------------------------------------------------------------
 
 view view_of(const state& s, const entity_id& viewer) {
+  std::vector<std::string> photos;
+  for (std::size_t i = 0; i < s.photos.size(); ++i)
+    if (s.photos[i].is_of_claim && !s.photos[i].picture.is_none())
+      photos.push_back(photo_path(s, i + 1));
   return {.details = s.details,
           .status = s.phase,
           .deadline_at = deadline_of(s),
@@ -357,7 +413,8 @@ view view_of(const state& s, const entity_id& viewer) {
           .resolution = s.resolution,
           .chargeback_open = s.reported.is_chargeback_open,
           .version = s.version,
-          .allowed_actions = allowed_actions(s, role_of(s, viewer).value_or(role::anyone))};
+          .allowed_actions = allowed_actions(s, role_of(s, viewer).value_or(role::anyone)),
+          .photos = std::move(photos)};
 }
 
 view first_view(const open& c, const entity_id& viewer) {
@@ -373,9 +430,12 @@ std::string push_body_json(const state& s) {
                                  .status = s.phase});
 }
 
-result<reply_value> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (!role_of(s, ctx.caller)) return entity_not_found();
-  return reply_value{view_of(s, ctx.caller)};
+  const auto* wanted = std::get_if<read_photo>(&q);
+  if (wanted == nullptr) return reply_value{view_of(s, ctx.caller)};
+  if (wanted->number == 0 || wanted->number > s.photos.size()) return entity_not_found();
+  return reply_value{s.photos[wanted->number - 1]};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -404,16 +464,22 @@ constexpr auto types = make_event_types<event_data>(
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   const auto add = [&](event_name<event_data> type, role by) {
     const bool is_final = s.resolution && s.may_appeal.empty();
-    feed.add(type,
-             {.order_id = s.details.order_id,
-              .buyer_id = s.details.buyer.id,
-              .seller_id = s.details.seller.id,
-              .title = s.details.title,
-              .amount = s.details.amount,
-              .by = by,
-              .deadline_at = is_final ? std::nullopt : deadline_of(s),
-              .outcome = s.resolution ? std::optional{s.resolution->remedy.outcome} : std::nullopt},
-             {s.details.buyer.id, s.details.seller.id});
+    event_data data{.order_id = s.details.order_id,
+                    .buyer_id = s.details.buyer.id,
+                    .seller_id = s.details.seller.id,
+                    .title = s.details.title,
+                    .amount = s.details.amount,
+                    .by = by,
+                    .deadline_at = is_final ? std::nullopt : deadline_of(s),
+                    .outcome = {}};
+    if (s.resolution) {
+      const auto& [outcome, amount] = s.resolution->remedy;
+      data.outcome = outcome;
+      if (amount) data.refund = amount->value;
+      if (s.phase == phase::closed && s.resolution->basis != basis::repaid)
+        data.follows_decision = true;
+    }
+    feed.add(type, data, {s.details.buyer.id, s.details.seller.id});
   };
   if (std::holds_alternative<opened>(e)) add(types["dispute.opened"], s.details.opened_by);
   if (std::holds_alternative<referred>(e)) add(types["dispute.escalated"], s.details.opened_by);
@@ -440,6 +506,7 @@ user_id data_owner(const state& s, role author) {
 }
 user_id data_owner(const state& s, const claim&) { return data_owner(s, s.details.opened_by); }
 user_id data_owner(const state& s, const statement& one) { return data_owner(s, one.by); }
+user_id data_owner(const state& s, const photo& one) { return data_owner(s, one.by); }
 std::vector<personal_rows> personal_rows_of(const state& s) {
   return {emptied_rows<statement>(s, messages_index(s.details.id)),
           emptied_rows<statement>(s, evidence_index(s.details.id))};

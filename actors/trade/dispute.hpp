@@ -1,7 +1,8 @@
 #pragma once
 /// A dispute about an order (docs/market/orders.md). The order opens it; the buyer and the seller
 /// negotiate; an operator decides if they do not agree. Messages
-/// and evidence are stored rows.
+/// and evidence are stored rows. They name photos by a path with a number, because the id of a
+/// picture from the chat is also its public address.
 ///
 /// A dispute moves no money. It sends its outcome to the order when the outcome can no longer be
 /// appealed and no chargeback is open, so that no refund has to be taken back.
@@ -21,9 +22,10 @@
 
 namespace resalehub::dispute {
 
-// Both limits count for each side, so that one side cannot silence the other.
+// These limits count for each side, so that one side cannot silence the other.
 inline constexpr std::int64_t proposals_max = 10;
 inline constexpr std::int64_t statements_max = 100;
+inline constexpr std::int64_t photos_max = 60;
 
 /// The disputes that wait for an operator, the most urgent first. The rows have no value.
 inline constexpr std::string_view review_index = "disputes/review";
@@ -50,6 +52,11 @@ RESALEHUB_DESCRIBE_GROUP(details, id, order_id, buyer, seller, title, amount, cl
 struct text_body {
   resalehub::text<1, 4000, text_form::paragraph> text;
 };
+/// Evidence needs a text, photos or both.
+struct evidence_body {
+  std::optional<resalehub::text<1, 4000, text_form::paragraph>> text = {};
+  std::optional<std::vector<picture_id>> photos = {};
+};
 struct remedy {
   dispute::outcome outcome;
   std::optional<price> amount = {};  ///< for `refund_partial` only
@@ -59,6 +66,7 @@ struct acceptance_body {
   bounded_integer<1, 2 * proposals_max> number;
 };
 RESALEHUB_DESCRIBE(text_body, text)
+RESALEHUB_DESCRIBE(evidence_body, text, photos)
 RESALEHUB_DESCRIBE_GROUP(remedy, outcome, amount)
 RESALEHUB_DESCRIBE(acceptance_body, number)
 
@@ -108,6 +116,13 @@ struct author {
 };
 RESALEHUB_DESCRIBE(author, statements, last_digest)
 
+struct photo {
+  personal<picture_id> picture;
+  role by;
+  bool is_of_claim = false;
+};
+RESALEHUB_DESCRIBE(photo, picture, by, is_of_claim)
+
 struct state {
   dispute::details details{};
   order::dispute_terms terms{};
@@ -120,9 +135,11 @@ struct state {
   std::set<role> may_appeal;
   report_order reported;
   std::uint64_t version = 0;
+  std::vector<photo> photos;  ///< numbered from 1
+  static constexpr std::string_view packed_only_if_set[] = {"photos"};
 };
 RESALEHUB_DESCRIBE(state, details, terms, phase, last_action, deadline, proposals, authors,
-                   resolution, may_appeal, reported, version)
+                   resolution, may_appeal, reported, version, photos)
 
 // -- commands: people get the view, the order and the timer an empty reply ------------------------
 
@@ -131,12 +148,13 @@ struct open {  ///< Sent by the order.
   order::dispute_terms terms;
   report_order report = {};
   std::vector<statement> conversation = {};
+  std::vector<attachment> photos = {};
 };
 struct post_message {
   text_body body;
 };
 struct add_evidence {
-  text_body body;
+  evidence_body body;
 };
 struct propose {
   remedy body;
@@ -154,7 +172,7 @@ struct accept_decision {};
 struct expire {
   instant due;  ///< a timer for another time than the current one changes nothing
 };
-RESALEHUB_DESCRIBE(open, details, terms, report, conversation)
+RESALEHUB_DESCRIBE(open, details, terms, report, conversation, photos)
 RESALEHUB_DESCRIBE(post_message, body)
 RESALEHUB_DESCRIBE(add_evidence, body)
 RESALEHUB_DESCRIBE(propose, body)
@@ -193,8 +211,12 @@ struct became_final {};  ///< No appeal is possible, or the order is fully refun
 struct order_reported {
   report_order report;
 };
+struct photos_added {
+  std::vector<photo> photos;
+};
 using event = std::variant<opened, referred, advanced, statement_added, proposed, decided,
-                           appeal_waived, became_final, order_reported>;
+                           appeal_waived, became_final, order_reported, photos_added>;
+RESALEHUB_DESCRIBE(photos_added, photos)
 RESALEHUB_DESCRIBE(opened, details, terms)
 RESALEHUB_DESCRIBE(advanced, action, to, by, at)
 RESALEHUB_DESCRIBE(statement_added, by, digest)
@@ -206,6 +228,10 @@ RESALEHUB_DESCRIBE(order_reported, report)
 // -- queries and answers --------------------------------------------------------------------------
 
 struct read {};
+struct read_photo {  ///< From data format 7 on.
+  std::uint64_t number;
+};
+RESALEHUB_DESCRIBE(read_photo, number)
 
 struct view {
   dispute::details details;
@@ -216,6 +242,7 @@ struct view {
   bool chargeback_open;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
+  std::vector<std::string> photos = {};  ///< paths of those that came with the claim
 };
 /// Body of the live message "dispute.updated".
 struct dispute_updated {
@@ -233,12 +260,16 @@ struct event_data {
   role by;
   std::optional<instant> deadline_at;
   std::optional<dispute::outcome> outcome;
+  std::optional<money> refund = {};  ///< of the outcome `refund_partial`
+  /// True in dispute.closed if dispute.resolved has named this outcome before.
+  std::optional<bool> follows_decision = {};
+  static constexpr std::string_view packed_only_if_set[] = {"refund", "follows_decision"};
 };
 RESALEHUB_DESCRIBE(view, details, status, deadline_at, proposals, resolution, chargeback_open,
-                   version, allowed_actions)
+                   version, allowed_actions, photos)
 RESALEHUB_DESCRIBE(dispute_updated, dispute_id, order_id, status)
 RESALEHUB_DESCRIBE(event_data, order_id, buyer_id, seller_id, title, amount, by, deadline_at,
-                   outcome)
+                   outcome, refund, follows_decision)
 
 /// Returns the `view` that the dispute has after this command, for the reply of the order.
 view first_view(const open& c, const entity_id& viewer);
@@ -248,6 +279,6 @@ RESALEHUB_PROTOCOL(
     command_list<client_reply<view, post_message, add_evidence, propose, accept_proposal, escalate,
                               withdraw, resolve, appeal, accept_decision>,
                  no_reply<open, report_order, expire>>,
-    query_list<client_reply<view, read>>)
+    query_list<client_reply<view, read>, internal_reply<photo, read_photo>>)
 
 }  // namespace resalehub::dispute

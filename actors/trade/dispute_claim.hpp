@@ -4,7 +4,9 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "actors/entity/ids.hpp"
 #include "actors/entity/state_machine.hpp"
 #include "base/bounded.hpp"
 #include "base/personal.hpp"
@@ -31,7 +33,21 @@ struct statement {
   personal<std::string> text;
   instant created_at;
   bool from_chat = false;  ///< a copy of a chat message, made when the dispute was opened
+  personal<std::vector<std::string>> photos = {};  ///< paths
 };
-RESALEHUB_DESCRIBE(statement, by, text, created_at, from_chat)
+RESALEHUB_DESCRIBE(statement, by, text, created_at, from_chat, photos)
+
+/// A photo with which a dispute starts.
+struct attachment {
+  picture_id picture;
+  /// The position of its statement in the conversation. Empty: it belongs to the claim.
+  std::optional<std::uint64_t> statement = {};
+};
+RESALEHUB_DESCRIBE(attachment, picture, statement)
+
+inline constexpr std::size_t photos_per_request_max = 10;
+
+/// Checks the member `photos` of a return, a claim or a piece of evidence.
+std::optional<problem> check_photos(const std::vector<picture_id>& photos);
 
 }  // namespace resalehub::dispute

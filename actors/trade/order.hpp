@@ -25,6 +25,7 @@
 #include "actors/money/payment_reports.hpp"
 #include "actors/trade/dispute.hpp"
 #include "actors/trade/dispute_claim.hpp"
+#include "actors/trade/order_label_state.hpp"
 #include "actors/trade/order_terms.hpp"
 #include "actors/trade/sale_line.hpp"
 
@@ -67,9 +68,12 @@ struct details {
   money total;  ///< paid by the buyer: lines, buyer's fee and delivery fee, less the discounts
   instant placed_at;
   order::terms terms = {};
+  std::optional<label_terms> label = {};  ///< set if the seller can get a shipping label
 };
 RESALEHUB_DESCRIBE_GROUP(details, group, payment, buyer, seller, lines, discounts, delivery,
-                         delivery_fee, address, total, placed_at, terms)
+                         delivery_fee, address, total, placed_at, terms, label)
+
+BOOST_DEFINE_ENUM_CLASS(postage_payer, buyer, seller)
 
 // -- request bodies -------------------------------------------------------------------------------
 
@@ -87,6 +91,16 @@ struct chosen_line {
 struct return_body {
   text<1, 1000, text_form::paragraph> reason;
   std::optional<std::vector<chosen_line>> lines = {};  ///< empty: all items not refunded yet
+  std::optional<std::vector<picture_id>> photos = {};
+};
+struct approval_body {
+  std::optional<user::address> address = {};           ///< empty: one that the seller has saved
+  std::optional<postage_payer> postage_paid_by = {};   ///< empty: the buyer
+  std::optional<std::vector<chosen_line>> lines = {};  ///< empty: all that the buyer has asked for
+  std::optional<text<1, 1000, text_form::paragraph>> reason = {};  ///< for declining the others
+};
+struct return_address_body {
+  user::address address;
 };
 struct rejection_body {
   text<1, 1000, text_form::paragraph> reason;
@@ -106,7 +120,9 @@ struct refund_body {
 RESALEHUB_DESCRIBE(parcel, carrier, tracking_number)
 RESALEHUB_DESCRIBE(hand_over_body, code)
 RESALEHUB_DESCRIBE(chosen_line, line_id, quantity)
-RESALEHUB_DESCRIBE(return_body, reason, lines)
+RESALEHUB_DESCRIBE(return_body, reason, lines, photos)
+RESALEHUB_DESCRIBE(approval_body, address, postage_paid_by, lines, reason)
+RESALEHUB_DESCRIBE(return_address_body, address)
 RESALEHUB_DESCRIBE(rejection_body, reason)
 RESALEHUB_DESCRIBE(receive_return_body, restock, lines)
 RESALEHUB_DESCRIBE(refund_body, order_id, amount, lines, restock, shipping)
@@ -150,8 +166,20 @@ struct return_case {
       {};  ///< empty if the return is the outcome of a dispute
   std::optional<personal<std::string, by_seller>> rejection = {};
   std::optional<parcel> shipment = {};
+  std::optional<personal<std::vector<picture_id>>> photos = {};
+  /// Set by the approval, from data format 7 on.
+  std::optional<postage_payer> postage_paid_by = {};
+  quantities declined = {};  ///< asked for, but not approved; not among `items`
+  static constexpr std::string_view packed_only_if_set[] = {"photos", "postage_paid_by",
+                                                            "declined"};
 };
-RESALEHUB_DESCRIBE(return_case, items, reason, rejection, shipment)
+RESALEHUB_DESCRIBE(return_case, items, reason, rejection, shipment, photos, postage_paid_by,
+                   declined)
+
+struct seller_address {  ///< A type of its own, because it is personal data of the seller.
+  user::address address;
+};
+RESALEHUB_DESCRIBE(seller_address, address)
 
 struct state {
   order_id id;
@@ -176,13 +204,16 @@ struct state {
   std::int64_t refunded_shipping = 0;            ///< by refunds that have named the delivery fee
   std::optional<quantities> charged_back_items;  ///< see `ended_by_chargeback`
   std::optional<payment::note_claim> claim;      ///< the latest that was sent to the payment
+  /// The buyer sees it only while the latest return is an approved one.
+  std::optional<seller_address> return_address;
+  std::optional<label_state> labels;
   static constexpr std::string_view packed_only_if_set[] = {"counts_parts", "charged_back_items",
-                                                            "claim"};
+                                                            "claim", "return_address", "labels"};
 };
 RESALEHUB_DESCRIBE(state, id, checkout, details, phase, last_action, deadline, reminder, history,
                    shipment, pickup_code, wrong_codes, latest_return, disputes, disputed_items,
                    undisputed_amount, refunded_items, reported, version, counts_parts,
-                   refunded_shipping, charged_back_items, claim)
+                   refunded_shipping, charged_back_items, claim, return_address, labels)
 
 /// Returns the money of the order as the ledger has it.
 ledger::sale sale_of(const state& s);
@@ -201,10 +232,19 @@ struct mark_delivered {};
 struct confirm_receipt {};
 struct waive_return {};  ///< The buyer gives up the rest of the return period.
 struct cancel {};
+/// A deadline or a dispute can approve a return without the seller. So the gateway adds an address
+/// of the seller's account to each command that can lead there, as `saved_address`.
 struct request_return {
   return_body body;
+  std::optional<user::address> saved_address = {};
 };
-struct approve_return {};
+struct approve_return {
+  approval_body body = {};
+  std::optional<user::address> saved_address = {};
+};
+struct set_return_address {
+  return_address_body body;
+};
 struct reject_return {
   rejection_body body;
 };
@@ -223,6 +263,8 @@ struct open_dispute {  ///< The reply is the `dispute::view` of the new dispute.
   dispute::claim claim;
   dispute_terms terms;
   std::vector<dispute::statement> conversation = {};
+  std::vector<dispute::attachment> photos = {};
+  std::optional<user::address> saved_address = {};
 };
 
 // -- commands of other entities and of the timer: the reply is empty ------------------------------
@@ -248,12 +290,14 @@ struct expire {
 
 RESALEHUB_DESCRIBE(ship, body)
 RESALEHUB_DESCRIBE(hand_over, body)
-RESALEHUB_DESCRIBE(request_return, body)
+RESALEHUB_DESCRIBE(request_return, body, saved_address)
+RESALEHUB_DESCRIBE(approve_return, body, saved_address)
+RESALEHUB_DESCRIBE(set_return_address, body)
 RESALEHUB_DESCRIBE(reject_return, body)
 RESALEHUB_DESCRIBE(ship_return, body)
 RESALEHUB_DESCRIBE(receive_return, body)
 RESALEHUB_DESCRIBE(refund, body)
-RESALEHUB_DESCRIBE(open_dispute, claim, terms, conversation)
+RESALEHUB_DESCRIBE(open_dispute, claim, terms, conversation, photos, saved_address)
 RESALEHUB_DESCRIBE(place, details)
 RESALEHUB_DESCRIBE(end_dispute, reduced_price)
 RESALEHUB_DESCRIBE(remind, due)
@@ -324,11 +368,15 @@ struct sale_restored {};  ///< That chargeback was reversed, so its items count 
 struct claim_changed {
   payment::note_claim claim;
 };
+struct return_address_set {
+  seller_address to;
+};
 using event =
     std::variant<placed, advanced, fully_refunded, reminded, shipment_recorded, wrong_code_entered,
                  return_changed, dispute_linked, items_refunded, refund_requested, payment_reported,
                  pickup_code_renewed, chargeback_opened, parts_counted, shipping_refunded,
-                 money_moved, ended_by_chargeback, sale_restored, claim_changed, inquiry_opened>;
+                 money_moved, ended_by_chargeback, sale_restored, claim_changed, inquiry_opened,
+                 return_address_set, labels_changed>;
 RESALEHUB_DESCRIBE(placed, id, checkout, details, pickup_code)
 RESALEHUB_DESCRIBE(advanced, action, to, entry)
 RESALEHUB_DESCRIBE(fully_refunded, at)
@@ -344,6 +392,7 @@ RESALEHUB_DESCRIBE(shipping_refunded, amount)
 RESALEHUB_DESCRIBE(money_moved, entry)
 RESALEHUB_DESCRIBE(ended_by_chargeback, items)
 RESALEHUB_DESCRIBE(claim_changed, claim)
+RESALEHUB_DESCRIBE(return_address_set, to)
 RESALEHUB_DESCRIBE(payment_reported, report)
 
 // -- queries --------------------------------------------------------------------------------------
@@ -353,6 +402,7 @@ struct read_history {};
 /// Sent by staff, from data format 7 on. The reply is the `state` with only the members that
 /// order_shares.hpp needs for the sale, so it has no personal data.
 struct read_amounts {};
+struct read_sources {};  ///< From data format 7 on.
 
 // -- answers --------------------------------------------------------------------------------------
 
@@ -368,7 +418,8 @@ struct sold_line {
   money buyer_line_total;
   money paid;  ///< `buyer_line_total` less the coupons
   std::int64_t refunded_quantity;
-  std::int64_t return_quantity;  ///< in the latest return
+  std::int64_t return_quantity;        ///< in the latest return
+  std::int64_t declined_quantity = 0;  ///< left out when the seller approved that return
 };
 struct totals_view {
   money items;
@@ -386,11 +437,19 @@ struct fulfilment_view {
   std::optional<parcel> shipment;
   std::optional<std::string> pickup_code = {};  ///< only the buyer sees it
   std::optional<std::uint64_t> pickup_tries_left = {};
+  std::optional<std::string> tracking_url = {};
+  /// From this time on, the buyer can report the parcel as not received.
+  std::optional<instant> late_at = {};
+  bool is_arranged = false;  ///< the listings had no way of delivery: both sides arrange it
 };
 struct return_view {
   std::optional<std::string> reason;
   std::optional<std::string> rejection;
   std::optional<parcel> shipment;
+  std::optional<std::string> tracking_url = {};
+  std::vector<std::string> photos = {};  ///< paths
+  std::optional<user::address> address = {};
+  std::optional<postage_payer> postage_paid_by = {};
 };
 struct timer_view {
   milestone type;  ///< what happens unless somebody acts before
@@ -420,6 +479,18 @@ struct view {
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
   bool holds_until_completed = false;  ///< the seller is not paid during the return period
+  bool needs_action = false;           ///< the order waits for the viewer
+  std::optional<labels_view> labels = {};
+};
+struct line_source {
+  std::string line_id;
+  resalehub::listing_id listing_id;
+  std::uint32_t edition;
+};
+/// Tells the gateway where the descriptions and pictures of an order are stored.
+struct sources {
+  std::vector<line_source> lines;
+  std::vector<picture_id> return_photos;
 };
 /// Body of the live message "order.updated".
 struct order_updated {
@@ -456,16 +527,20 @@ struct shipment_data {
   std::string tracking_number;
 };
 RESALEHUB_DESCRIBE(sold_line, id, item, seller, line_total, buyer_unit_price, buyer_line_total,
-                   paid, refunded_quantity, return_quantity)
+                   paid, refunded_quantity, return_quantity, declined_quantity)
 RESALEHUB_DESCRIBE(totals_view, items, discount, shipping, total, refunded, refundable, buyer_fee,
                    refundable_shipping)
-RESALEHUB_DESCRIBE(fulfilment_view, method, address, shipment, pickup_code, pickup_tries_left)
-RESALEHUB_DESCRIBE(return_view, reason, rejection, shipment)
+RESALEHUB_DESCRIBE(fulfilment_view, method, address, shipment, pickup_code, pickup_tries_left,
+                   tracking_url, late_at, is_arranged)
+RESALEHUB_DESCRIBE(return_view, reason, rejection, shipment, tracking_url, photos, address,
+                   postage_paid_by)
 RESALEHUB_DESCRIBE(timer_view, type, due_at)
 RESALEHUB_DESCRIBE(view, id, order_group_id, checkout_id, payment_id, buyer_id, buyer, seller_id,
                    seller, status, payment_status, lines, totals, commission, earning, fulfilment,
                    return_, dispute_id, timers, placed_at, version, allowed_actions,
-                   holds_until_completed)
+                   holds_until_completed, needs_action, labels)
+RESALEHUB_DESCRIBE(line_source, line_id, listing_id, edition)
+RESALEHUB_DESCRIBE(sources, lines, return_photos)
 RESALEHUB_DESCRIBE(order_updated, order_id, status, allowed_actions)
 RESALEHUB_DESCRIBE_GROUP(event_data, buyer_id, seller_id, title, amount, by, deadline_at)
 RESALEHUB_DESCRIBE(placed_data, order, seller_gets)
@@ -489,12 +564,13 @@ RESALEHUB_PROTOCOL(
     order_id, view,
     command_list<client_reply<view, accept, ship, hand_over, mark_delivered, confirm_receipt,
                               cancel, request_return, approve_return, reject_return, cancel_return,
-                              ship_return, receive_return, waive_return>,
+                              ship_return, receive_return, waive_return, set_return_address,
+                              request_label, cancel_label, request_return_label>,
                  client_reply<payment::refund_view, refund>,
                  client_reply<dispute::view, open_dispute>,
                  no_reply<place, report_payment, end_dispute, demand_refund, demand_return,
-                          demand_replacement, remind, expire, end_trade>>,
+                          demand_replacement, remind, expire, end_trade, report_shipment>>,
     query_list<client_reply<view, read>, internal_reply<std::vector<history_entry>, read_history>,
-               internal_reply<state, read_amounts>>)
+               internal_reply<state, read_amounts>, internal_reply<sources, read_sources>>)
 
 }  // namespace resalehub::order

@@ -24,7 +24,10 @@ struct terms {
   /// `hold_ms` counts from the end of the return period, and not from the receipt.
   bool holds_until_completed = false;
   std::optional<balance::first_sales_hold> first_sales = {};
-  static constexpr std::string_view packed_only_if_set[] = {"holds_until_completed", "first_sales"};
+  /// The listings have no way of delivery. It is set only if the order has an address all the same.
+  bool is_delivery_arranged = false;
+  static constexpr std::string_view packed_only_if_set[] = {"holds_until_completed", "first_sales",
+                                                            "is_delivery_arranged"};
 
   /// Returns the terms without the holds that a node of an older data format would not end.
   terms in_format(std::uint32_t format) const {
@@ -36,7 +39,7 @@ struct terms {
   }
 };
 RESALEHUB_DESCRIBE(terms, commission_bp, ship_ms, receive_ms, return_ms, hold_ms,
-                   holds_until_completed, first_sales)
+                   holds_until_completed, first_sales, is_delivery_arranged)
 
 struct dispute_terms {
   milliseconds response_ms;

@@ -4,6 +4,7 @@
 #include "base/text.hpp"
 #include "gateway/api/shared/picture_files.hpp"
 #include "gateway/routing/content_negotiation.hpp"
+#include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
 namespace {
@@ -57,21 +58,14 @@ std::size_t choose_picture_file(const picture::manifest& of, std::int64_t width,
   return of.webp_copies && prefers_webp(request) ? of.files.size() + number : number;
 }
 
-handler_result read_media(request_context& context, data_age* age) {
-  CO_TRY(id, context.path_id<picture_id>());
-  CO_TRY(found, co_await load_picture(context.loop, id, age));
-  const bool is_review = context.row.caller != access::anonymous;
-  const bool may_see = is_review ? context.user() == found.source.owner ||
-                                       context.rights.has_role(staff_role::moderator)
-                                 : found.is_public();
-  if (found.phase != picture::phase::ready || !may_see) co_return entity_not_found();
-
+handler_result send_picture(request_context& context, const picture::state& found, bool is_private,
+                            data_age* age) {
   const auto width = context.query_parameters.integer_value("width").value_or(INT64_MAX);
   const auto number = choose_picture_file(found.manifest, width, context.request);
   const auto tag = '"' + found.manifest.file_at(number).sha256 + '"';
   http_response out{.content_type = found.manifest.content_type_at(number)};
   out.fields = {{"ETag", tag},
-                {"Cache-Control", is_review ? "no-store" : "public, max-age=31536000, immutable"},
+                {"Cache-Control", is_private ? "no-store" : "public, max-age=31536000, immutable"},
                 {"Accept-Ranges", "bytes"},
                 {"Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'"}};
   if (found.manifest.webp_copies) out.fields.emplace_back("Vary", "Accept");
@@ -82,6 +76,17 @@ handler_result read_media(request_context& context, data_age* age) {
   CO_TRY(bytes, co_await read_picture_file(context.loop, found, number, age));
   out.body = std::move(bytes);
   co_return cut_to_requested_range(context.request, tag, std::move(out));
+}
+
+handler_result read_media(request_context& context, data_age* age) {
+  CO_TRY(id, context.path_id<picture_id>());
+  CO_TRY(found, co_await load_picture(context.loop, id, age));
+  const bool is_review = context.row.caller != access::anonymous;
+  const bool may_see = is_review ? context.user() == found.source.owner ||
+                                       context.rights.has_role(staff_role::moderator)
+                                 : found.is_public();
+  if (found.phase != picture::phase::ready || !may_see) co_return entity_not_found();
+  co_return co_await send_picture(context, found, is_review, age);
 }
 
 /// The nearest replica may not know yet that a picture is ready, so only the leader refuses.
@@ -98,6 +103,31 @@ handler_result serve_media(request_context& context) {
   if (context.services().options.has_homes() && context.row.caller == access::anonymous)
     return read_nearest_media(context);
   return read_media(context, nullptr);
+}
+
+handler_result serve_private_picture(request_context& context, picture_id id) {
+  if (id.is_none()) co_return entity_not_found();
+  CO_TRY(found, co_await load_picture(context.loop, id));
+  const bool is_staff = context.row.is_for_staff() || context.row.served_on == listener::admin;
+  const bool may_see =
+      found.standing.is_public() || is_staff || context.caller_id() == found.source.owner;
+  if (found.phase != picture::phase::ready || !may_see) co_return entity_not_found();
+  co_return co_await send_picture(context, found, true, nullptr);
+}
+
+route private_picture_route(route row) {
+  row.description = "For the buyer, the seller and staff. The response must not be stored.";
+  row.parameters = {picture_width_parameter};
+  row.responses = {picture_file_spec(200, "The file.")};
+  row.problems = {code::provider_error};
+  return row;
+}
+
+success_response_spec picture_file_spec(int status, std::string_view description) {
+  auto spec = text_response_spec("image/*", "The bytes of a JPEG or WebP file.");
+  spec.status = status;
+  spec.description = description;
+  return spec;
 }
 
 }  // namespace resalehub

@@ -173,13 +173,6 @@ handler_result complete_upload(request_context& context) {
   co_return response;
 }
 
-success_response_spec picture_file_spec(int status, std::string_view description) {
-  auto spec = text_response_spec("image/*", "The bytes of a JPEG or WebP file.");
-  spec.status = status;
-  spec.description = description;
-  return spec;
-}
-
 }  // namespace
 
 api_resource picture_routes() {
@@ -188,8 +181,8 @@ api_resource picture_routes() {
       .name = "Pictures",
       .description =
           "Start an upload, send the file to its address, and complete it. Then put the picture's "
-          "id into a listing, a chat message or your profile. A picture that none of these shows "
-          "is deleted.",
+          "id into a listing, a chat message, a return, a dispute or your profile. A picture that "
+          "none of these shows is deleted.",
       .scope = "listings",
       .path_parameters = {{"id", "The id of the upload, which is also the id of its picture."},
                           {"hash", "The id of the picture: a hash of its owner and its content."}},
@@ -242,12 +235,7 @@ api_resource picture_routes() {
                           "header Accept names image/webp and the picture has such a file. "
                           "It may be cached for a year. The header Range may name one range.",
            .caller = access::anonymous,
-           .parameters = {{.name = "width",
-                           .kind = parameter_kind::integer,
-                           .description = "Is rounded up to 160, 480, 960 or 1600 pixels.",
-                           .low = 1,
-                           .high = 1600,
-                           .default_value = "1600"}},
+           .parameters = {picture_width_parameter},
            .handler = serve_media,
            .responses = {picture_file_spec(200, "The file."),
                          picture_file_spec(206, "The requested range of the file.")},

@@ -1,17 +1,28 @@
 
+#include "actors/accounts/picture_use.hpp"
 #include "actors/community/dispute_evidence.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/trade/dispute.hpp"
 #include "actors/trade/order.hpp"
+#include "gateway/api/catalog/media.hpp"
+#include "gateway/api/trade/order_records.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
 namespace {
 
-handler_result open_order_dispute(request_context& context, const dispute::claim& claim) {
+struct dispute_opening_body {
+  dispute::claim claim;
+  std::optional<std::vector<picture_id>> photos = {};
+};
+RESALEHUB_DESCRIBE(dispute_opening_body, claim, photos)
+
+handler_result open_order_dispute(request_context& context, const dispute_opening_body& body) {
   CO_TRY(id, context.path_id<order_id>());
   CO_TRY(sold, co_await context.call(id, order::read{}));
+  CO_TRY_VOID(co_await check_evidence_photos(context, body.photos));
+  CO_TRY(saved, co_await read_saved_return_address(context, sold));
   std::vector<room::message> messages;
   for (const auto& room : dispute::evidence_rooms(sold, context.parts())) {
     const scan latest{.index = room::messages_index(room),
@@ -25,17 +36,46 @@ handler_result open_order_dispute(request_context& context, const dispute::claim
       messages.push_back(std::move(message));
     }
   }
-  const order::open_dispute command{
-      .claim = claim,
-      .terms = context.services().options.dispute_terms,
-      .conversation = dispute::evidence_of(sold, std::move(messages))};
+  auto chat = dispute::evidence_of(sold, std::move(messages),
+                                   context.services().ports.entities.cluster_format());
+  for (const auto& one : body.photos.value_or(picture::id_list{}))
+    chat.photos.push_back({.picture = one});
+  const order::open_dispute command{.claim = body.claim,
+                                    .terms = context.services().options.dispute_terms,
+                                    .conversation = std::move(chat.conversation),
+                                    .photos = std::move(chat.photos),
+                                    .saved_address = std::move(saved)};
   co_return co_await context.relay(id, command);
 }
 
+handler_result add_dispute_evidence(request_context& context, const dispute::evidence_body& body) {
+  CO_TRY_VOID(co_await check_evidence_photos(context, body.photos));
+  const dispute::add_evidence command{body};
+  co_return co_await context.relay_to_path(command);
+}
+
+/// A row of an earlier version lacks `photos`, so it is not passed on as it is stored.
+result<document_ptr> dispute_statement_of(listed_row& row) {
+  TRY(one, decode_any_format<dispute::statement>(row.value));
+  return to_document(std::move(one));
+}
+
 handler_result list_dispute_statements(request_context& context) {
+  const dispute_id id{context.addressed_entity(dispute_id::kind)};
   const bool is_evidence = context.row.at.pattern.ends_with("/evidence");
-  return respond_with_rows_of_entity<dispute::statement>(
-      context, dispute::read{}, is_evidence ? dispute::evidence_index : dispute::messages_index);
+  list_query rows{.index = is_evidence ? dispute::evidence_index(id) : dispute::messages_index(id),
+                  .slot = id.slot};
+  return respond_with_index_rows(context, std::move(rows), dispute_statement_of,
+                                 context.request_to(id, dispute::read{}));
+}
+
+handler_result read_dispute_photo(request_context& context) {
+  CO_TRY(id, context.path_id<dispute_id>());
+  CO_TRY(number, path_number(context, 1));
+  CO_TRY_VOID(require_kept_sales(context));
+  const dispute::read_photo query{number};
+  CO_TRY(found, co_await context.call(id, query));
+  co_return co_await serve_private_picture(context, found.picture.unmarked());
 }
 
 handler_result list_disputes_under_review(request_context& context) {
@@ -49,18 +89,24 @@ api_resource dispute_routes() {
   using enum http_method;
   using api = entity_routes<dispute::protocol>;
   const auto opening = [](std::string_view pattern) {
-    return route{
-        .at = {post, pattern},
-        .summary = "Opens a dispute about an order.",
-        .description = "The chat about the order and its listings is copied into the evidence.",
-        .key = idempotency_key_rule::required,
-        .handler = with_body<open_order_dispute>,
-        .responses = {json_response_spec<dispute::view>(201)},
-        .problems = {code::invalid_transition}};
+    return route{.at = {post, pattern},
+                 .summary = "Opens a dispute about an order.",
+                 .description =
+                     "The chat about the order and its listings is copied into the evidence, with "
+                     "its photos. `photos` are up to 10 pictures that you have uploaded.",
+                 .key = idempotency_key_rule::required,
+                 .handler = with_body<open_order_dispute>,
+                 .responses = {json_response_spec<dispute::view>(201)},
+                 .problems = {code::invalid_transition}};
   };
   const auto list = [](std::string_view pattern, std::string_view summary) {
     return list_route<dispute::statement>(
         {.at = {get, pattern}, .summary = summary, .handler = list_dispute_statements});
+  };
+  const auto photo = [](std::string_view pattern) {
+    return private_picture_route({.at = {get, pattern},
+                                  .summary = "Returns a photo of a dispute.",
+                                  .handler = read_dispute_photo});
   };
   const auto step = [](std::string_view pattern, std::string_view summary) {
     return route{.at = {post, pattern},
@@ -73,7 +119,8 @@ api_resource dispute_routes() {
           "In a dispute, the buyer and the seller of an order agree on an outcome, or an operator "
           "decides. The outcome is carried out when the dispute is closed.",
       .scope = "orders",
-      .path_parameters = {{"id", "The id of the dispute, or of the order."}},
+      .path_parameters = {{"id", "The id of the dispute, or of the order."},
+                          {"number", "The number of the photo, from 1."}},
       .example_values = R"({
         "status": "negotiating",
         "title": "City bicycle, 28 inches",
@@ -82,6 +129,7 @@ api_resource dispute_routes() {
         "description": "The front wheel is bent.",
         "text": "The box had a hole when it arrived.",
         "by": "buyer",
+        "photos": [],
         "opened_by": "buyer",
         "allowed_actions": []
       })",
@@ -93,8 +141,13 @@ api_resource dispute_routes() {
           list("/v1/disputes/{id}/evidence", "Lists the evidence of a dispute, oldest first."),
           api::command<dispute::post_message, dispute::text_body>(step(
               "/v1/disputes/{id}/messages", "Posts a message, unless it repeats your last one.")),
-          api::command<dispute::add_evidence, dispute::text_body>(step(
-              "/v1/disputes/{id}/evidence", "Adds evidence, which nobody can change afterwards.")),
+          {.at = {post, "/v1/disputes/{id}/evidence"},
+           .summary = "Adds evidence, which nobody can change afterwards.",
+           .description = "Send a text, up to 10 `photos` that you have uploaded, or both.",
+           .handler = with_body<add_dispute_evidence>,
+           .responses = {json_response_spec<dispute::view>()},
+           .problems = {code::invalid_transition, code::limit_exceeded}},
+          photo("/v1/disputes/{id}/photos/{number}"),
           api::command<dispute::propose, dispute::remedy>(
               step("/v1/disputes/{id}/propose", "Proposes an outcome to the other side.")),
           api::command<dispute::accept_proposal, dispute::acceptance_body>(
@@ -112,6 +165,10 @@ api_resource dispute_routes() {
           api::query<dispute::read>({.at = {get, "/v1/admin/disputes/{id}"},
                                      .summary = "Returns any dispute.",
                                      .caller = access::support}),
+          support_route(
+              list("/v1/admin/disputes/{id}/evidence", "Lists the evidence of any dispute.")),
+          support_route(photo("/v1/admin/disputes/{id}/photos/{number}")),
+          admin_route(photo("/admin/disputes/{id}/photos/{number}")),
           admin_route(opening("/admin/orders/{id}/disputes")),
           admin_route(list_route<dispute::view>(
               {.at = {get, "/admin/disputes"},

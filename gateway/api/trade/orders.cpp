@@ -1,21 +1,73 @@
 #include "actors/entity/refusals.hpp"
+#include "actors/entity/row_key.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/money/payment.hpp"
 #include "actors/trade/checkout.hpp"
 #include "actors/trade/order.hpp"
+#include "gateway/api/trade/order_records.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
 namespace {
 
+std::string orders_index(const user_id& user, bool as_seller) {
+  return as_seller ? earning::sales_index(user) : order::buyer_orders_index(user);
+}
+
 handler_result list_orders(request_context& context) {
   const auto& user = context.user();
-  const bool as_seller = context.query_parameters.text_value("role") == "seller";
-  list_query orders{
-      .index = as_seller ? earning::sales_index(user) : order::buyer_orders_index(user),
-      .slot = user.slot};
+  const auto& asked = context.query_parameters;
+  list_query orders{.index = orders_index(user, asked.text_value("role") == "seller"),
+                    .slot = user.slot};
+  std::set<order::phase> statuses;
+  for (const auto& name : asked.text_values("status"))
+    statuses.insert(enum_from_name<order::phase>(name).value());
+  const bool only_waiting = asked.text_value("needs_action") == "true";
+  orders.matches_entity = [&statuses, only_waiting](const json_document& reply) {
+    const auto& one = dynamic_cast<const typed_document<order::view>&>(reply).value;
+    return (statuses.empty() || statuses.contains(one.status)) &&
+           (!only_waiting || one.needs_action);
+  };
   co_return co_await respond_with_entity_list(context, std::move(orders), order::read{});
+}
+
+/// No index knows the status of an order, so the summary reads each order that it counts.
+constexpr std::uint32_t summed_orders_max = 50;
+
+struct order_counts {
+  std::int64_t orders = 0;
+  std::int64_t need_action = 0;
+};
+struct order_summary {
+  order_counts buyer;
+  order_counts seller;
+};
+RESALEHUB_DESCRIBE(order_counts, orders, need_action)
+RESALEHUB_DESCRIBE(order_summary, buyer, seller)
+
+task<result<order_counts>> count_latest_orders(request_context& context, bool as_seller) {
+  const list_query latest{.index = orders_index(context.user(), as_seller),
+                          .slot = context.user().slot};
+  const auto wanted = make_scan_after_key(context, latest, std::nullopt, summed_orders_max);
+  CO_TRY(rows, co_await context.read_rows(wanted));
+  std::vector<order_id> ids;
+  for (const auto& row : rows)
+    if (const auto id = row_key::id_at_end<order_id>(row.key)) ids.push_back(*id);
+  order_counts counts{.orders = std::ssize(ids)};
+  if (ids.empty()) co_return counts;
+  auto replies = co_await context.call_each(ids, order::read{});
+  for (auto& reply : replies) {
+    CO_TRY(one, std::move(reply));
+    if (one.needs_action) ++counts.need_action;
+  }
+  co_return counts;
+}
+
+handler_result summarise_orders(request_context& context) {
+  CO_TRY(bought, co_await count_latest_orders(context, false));
+  CO_TRY(sold, co_await count_latest_orders(context, true));
+  co_return json_response(200, order_summary{.buyer = bought, .seller = sold});
 }
 
 handler_result list_order_events(request_context& context) {
@@ -71,6 +123,31 @@ handler_result waive_order_return(request_context& context) {
   co_return co_await context.relay_to_path(command);
 }
 
+handler_result request_order_return(request_context& context, const order::return_body& body) {
+  CO_TRY(id, context.path_id<order_id>());
+  CO_TRY(sold, co_await context.call(id, order::read{}));
+  CO_TRY_VOID(co_await check_evidence_photos(context, body.photos));
+  CO_TRY(saved, co_await read_saved_return_address(context, sold));
+  const order::request_return command{.body = body, .saved_address = std::move(saved)};
+  co_return co_await context.relay(id, command);
+}
+
+handler_result approve_order_return(request_context& context, const order::approval_body& body) {
+  if (body != order::approval_body{}) CO_TRY_VOID(require_order_refunds(context));
+  CO_TRY(id, context.path_id<order_id>());
+  CO_TRY(sold, co_await context.call(id, order::read{}));
+  CO_TRY(saved, co_await read_saved_return_address(context, sold));
+  const order::approve_return command{.body = body, .saved_address = std::move(saved)};
+  co_return co_await context.relay(id, command);
+}
+
+handler_result set_order_return_address(request_context& context,
+                                        const order::return_address_body& body) {
+  CO_TRY_VOID(require_order_refunds(context));
+  const order::set_return_address command{body};
+  co_return co_await context.relay_to_path(command);
+}
+
 handler_result receive_order_return(request_context& context,
                                     const order::receive_return_body& body) {
   if (body.lines) CO_TRY_VOID(require_order_refunds(context));
@@ -118,7 +195,7 @@ api_resource order_routes() {
     row.moves_money = true;
     return admin_route(std::move(row));
   };
-  return {
+  api_resource orders{
       .name = "Orders",
       .description =
           "An order has the items that one seller has sold in one checkout. `allowed_actions` "
@@ -138,20 +215,41 @@ api_resource order_routes() {
         "by": "buyer",
         "title": "City bicycle, 28 inches",
         "display_name": "Mara",
+        "photos": [],
+        "name": "Mara Example", "line1": "Harbour Street 5", "line2": null,
+        "postal_code": "20095", "city": "Hamburg", "country": "DE", "phone": null, "region": null,
         "allowed_actions": []
       })",
       .routes = {
           list_route<order::view>(
               {.at = {get, "/v1/orders"},
                .summary = "Lists your orders, newest first.",
-               .description = "A new sale appears in the seller's list within a second.",
+               .description =
+                   "A new sale appears in the seller's list within a second. If few "
+                   "orders match a filter, a page can be short and still have a next one.",
                .parameters = {{.name = "role",
                                .kind = parameter_kind::choice,
                                .description =
                                    "Whether to list what you have bought or what you have sold.",
                                .choices = "buyer|seller",
-                               .default_value = "buyer"}},
+                               .default_value = "buyer"},
+                              {.name = "status",
+                               .kind = parameter_kind::choice,
+                               .description = "Lists only orders with one of these statuses.",
+                               .choices = "paid|accepted|shipped|delivered|received|completed|"
+                                          "closed|cancelled|refunded|disputed|return_requested|"
+                                          "return_rejected|returning|return_shipped",
+                               .times_max = 14},
+                              {.name = "needs_action",
+                               .kind = parameter_kind::choice,
+                               .description = "Lists only orders that wait for you.",
+                               .choices = "true"}},
                .handler = list_orders}),
+          {.at = {get, "/v1/me/order-summary"},
+           .summary = "Counts your latest orders, and those of them that wait for you.",
+           .description = "It covers your latest 50 purchases and your latest 50 sales.",
+           .handler = summarise_orders,
+           .responses = {json_response_spec<order_summary>()}},
           api::query<order::read>({.at = {get, "/v1/orders/{id}"},
                                    .summary = "Returns an order.",
                                    .description = "Only its buyer and its seller can see it."}),
@@ -168,6 +266,16 @@ api_resource order_routes() {
                    "Accepts a sale, so that the buyer can no longer cancel it.")),
           api::command<order::ship, order::parcel>(
               step("/v1/orders/{id}/ship", "Reports that you have shipped an order.")),
+          api::command<order::request_label, order::label_body>(
+              {.at = {post, "/v1/orders/{id}/label"},
+               .summary = "Accepts a sale and gets its shipping label.",
+               .description = "`labels.outbound` then names the shipment. An order gets one label; "
+                              "only after a failure does a repetition try again.",
+               .problems = {code::invalid_transition}}),
+          api::command<order::cancel_label>(
+              step("/v1/orders/{id}/cancel-label", "Voids the label, to ship the order yourself.")),
+          api::command<order::request_return_label>(
+              step("/v1/orders/{id}/return-label", "Gets the label for an approved return.")),
           {.at = {post, "/v1/orders/{id}/hand-over"},
            .summary = "Hands over an order that the buyer picks up.",
            .description = "The buyer gives the seller the code. After five wrong codes, only the "
@@ -181,10 +289,25 @@ api_resource order_routes() {
               step("/v1/orders/{id}/confirm-receipt", "Confirms that you have received an order.")),
           api::command<order::cancel>(step("/v1/orders/{id}/cancel",
                                            "Cancels an order, refunds it and restocks its items.")),
-          api::command<order::request_return, order::return_body>(
-              step("/v1/orders/{id}/request-return", "Asks the seller to take items back.")),
-          api::command<order::approve_return>(
-              step("/v1/orders/{id}/approve-return", "Lets the buyer send the items back.")),
+          {.at = {post, "/v1/orders/{id}/request-return"},
+           .summary = "Asks the seller to take items back.",
+           .description = "`photos` are up to 10 pictures that you have uploaded. Only both sides "
+                          "and staff can read them afterwards.",
+           .handler = with_body<request_order_return>,
+           .responses = {json_response_spec<order::view>()},
+           .problems = {code::invalid_transition}},
+          {.at = {post, "/v1/orders/{id}/approve-return"},
+           .summary = "Lets the buyer send the items back.",
+           .description = "Without `address`, the buyer gets the sender's address of the label, or "
+                          "one of your saved addresses. Name `lines` to take back only some items.",
+           .handler = with_optional_body<approve_order_return>,
+           .responses = {json_response_spec<order::view>()},
+           .problems = {code::invalid_transition}},
+          {.at = {post, "/v1/orders/{id}/set-return-address"},
+           .summary = "Sets or corrects the address of an approved return.",
+           .handler = with_body<set_order_return_address>,
+           .responses = {json_response_spec<order::view>()},
+           .problems = {code::invalid_transition}},
           api::command<order::reject_return, order::rejection_body>(
               step("/v1/orders/{id}/reject-return",
                    "Rejects a return. The buyer can then open a dispute.")),
@@ -219,6 +342,8 @@ api_resource order_routes() {
               step("/admin/orders/{id}/cancel",
                    "Cancels an order, refunds it and restocks its items."))),
       }};
+  add_order_record_routes(orders);
+  return orders;
 }
 
 }  // namespace resalehub

@@ -38,7 +38,7 @@ TEST_CASE("the evidence of a dispute has the latest messages within its limits",
     for (std::int64_t at = 1; at <= 300; ++at)
       all.push_back(
           {.sender_id = seller, .text = std::string(bytes_each, 'a'), .created_at = {at}});
-    return dispute::evidence_of(sold, all);
+    return dispute::evidence_of(sold, all).conversation;
   };
   const auto short_ones = evidence(1);
   REQUIRE(short_ones.size() == dispute::evidence_messages_max);
@@ -46,6 +46,21 @@ TEST_CASE("the evidence of a dispute has the latest messages within its limits",
   CHECK(short_ones.back().created_at == instant{300});
   CHECK(short_ones.back().by == role::seller);
   CHECK(evidence(dispute::evidence_bytes_max / 8).size() == 8);
+}
+
+TEST_CASE("the evidence of a dispute has the latest photos of the chat", "[orders]") {
+  const auto sold = sold_order(order::phase::shipped);
+  std::vector<room::message> all{{.sender_id = seller, .text = "Sorry", .created_at = {100}}};
+  for (std::int64_t at = 1; at <= 30; ++at)
+    all.push_back({.sender_id = buyer,
+                   .created_at = {at},
+                   .image = picture_id{0, derive_ulid(std::to_string(at))}});
+  const auto [conversation, photos] = dispute::evidence_of(sold, all);
+  REQUIRE(photos.size() == dispute::evidence_photos_max);
+  CHECK(conversation.size() == photos.size() + 1);
+  CHECK(photos.front().picture == all.back().image);
+  CHECK(conversation.at(*photos.front().statement).created_at == instant{30});
+  CHECK(dispute::evidence_of(sold, all, 6).conversation.size() == 1);
 }
 
 }  // namespace resalehub::order_rules_test

@@ -1,5 +1,6 @@
 #include "actors/trade/dispute.hpp"
 
+#include "actors/accounts/picture_use.hpp"
 #include "actors/trade/order.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
@@ -112,6 +113,45 @@ TEST_CASE("each side of a dispute has its own limit of statements", "[dispute]")
   CHECK(one.when(ann, add_evidence{{"More"}}).effects<store_row>().size() == 1);
 }
 
+TEST_CASE("a dispute keeps its photos, and shows them by number to both sides", "[dispute]") {
+  auto with_photos = opening();
+  with_photos.conversation = {{role::buyer, "Hello", noon, true}, {role::seller, "", noon, true}};
+  with_photos.photos = {{nth<picture_id>(1), 1}, {nth<picture_id>(2)}};
+  const auto d = absent().when(sale, with_photos);
+  const auto path = "/v1/disputes/" + to_text(self) + "/photos/";
+  CHECK(view_of(d.state(), ann).photos == std::vector{path + "1"});
+  const auto copied = decode_any_format<statement>(d.effects<store_row>().at(1).value);
+  CHECK(copied->photos.unmarked() == std::vector{path + "2"});
+  REQUIRE(d.effects<send>().size() == 2);
+  CHECK(d.effects<send>()[0].command ==
+        packed(std::variant<picture::count_private_use>{picture::count_private_use{1}}));
+
+  const auto one = absent().after(sale, with_photos);
+  const auto second = unpack_trusted<photo>(one.ask(bob, read_photo{2})->bytes);
+  CHECK((second.picture.unmarked() == nth<picture_id>(1) && second.by == role::seller));
+  CHECK_FALSE(one.ask(nth<user_id>(3), read_photo{2}));
+  CHECK_FALSE(one.ask(bob, read_photo{0}));
+  CHECK_FALSE(one.ask(bob, read_photo{3}));
+}
+
+TEST_CASE("each side of a dispute has its own limit of photos", "[dispute]") {
+  const auto photos_from = [](std::int64_t first, std::int64_t count) {
+    add_evidence c;
+    c.body.photos.emplace();
+    for (auto n = first; n < first + count; ++n)
+      c.body.photos->push_back(nth<picture_id>(static_cast<std::uint8_t>(n)));
+    return c;
+  };
+  auto one = fresh();
+  one.when(bob, add_evidence{}).refused(code::validation_failed);
+  one.when(bob, photos_from(1, 11)).refused(code::validation_failed);
+  for (std::int64_t n = 0; n < photos_max; n += 10) one.after(bob, photos_from(n, 10));
+  one.when(bob, photos_from(photos_max - 10, 10)).then();
+  one.when(bob, photos_from(100, 1)).refused(code::limit_exceeded);
+  one.when(bob, add_evidence{{"Words"}}).then_a<statement_added>();
+  CHECK(one.when(ann, photos_from(100, 1)).state().photos.back().by == role::seller);
+}
+
 TEST_CASE("golden bytes of dispute events decode", "[dispute]") {
   check_golden<event>(
       "dispute",
@@ -119,7 +159,8 @@ TEST_CASE("golden bytes of dispute events decode", "[dispute]") {
        advanced{"escalate", phase::under_review, role::buyer, noon},
        statement_added{role::buyer, nth_request(1)}, proposed{{1, role::seller, part, noon}},
        decided{{part, basis::decision, "Scratched", noon}, {role::buyer}},
-       appeal_waived{role::buyer}, became_final{}, order_reported{{1, true, false}}});
+       appeal_waived{role::buyer}, became_final{}, order_reported{{1, true, false}},
+       photos_added{{{nth<picture_id>(1), role::buyer, true}}}});
 }
 
 }  // namespace resalehub::dispute

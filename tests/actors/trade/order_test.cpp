@@ -1,13 +1,16 @@
 #include "actors/trade/order.hpp"
 
+#include "actors/accounts/picture_use.hpp"
 #include "actors/catalog/listing.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/money/payment.hpp"
+#include "actors/shipping/shipment.hpp"
 #include "actors/trade/dispute.hpp"
 #include "actors/trade/fee_preview.hpp"
 #include "actors/trade/order_amounts.hpp"
+#include "actors/trade/tracking_links.hpp"
 #include "tests/actors/market/fee_samples.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
@@ -31,6 +34,9 @@ const auto bob = nth<user_id>(2);  // buys
 const auto ann_gone = nth<departure::departure_id>(1);
 const auto bob_gone = nth<departure::departure_id>(2);
 const parcel box{"DHL", "0034"};
+const user::address workshop{"Ann", "Hauptstraße 1", {}, "10115", "Berlin", "DE"};
+const user::address flat{"Ann", "Ringweg 2", {}, "20095", "Hamburg", "DE"};
+const std::vector<picture_id> cracks{nth<picture_id>(1), nth<picture_id>(2)};
 const open_dispute complaint{.claim = {.reason = dispute::reason::damaged}, .terms = {}};
 
 money cents(std::int64_t amount) { return {amount, *currency::from_text("EUR")}; }
@@ -140,7 +146,7 @@ std::vector<tried_command<command>> all_commands(const state& s) {
            accept{}, ship{box}, hand_over{{s.pickup_code}}, mark_delivered{}, confirm_receipt{},
            cancel{}, request_return{{"Too small", one_cup}}, approve_return{},
            reject_return{{"Used"}}, cancel_return{}, ship_return{box}, receive_return{{true}},
-           refund{{.lines = one_cup}}, complaint, waive_return{}})
+           refund{{.lines = one_cup}}, complaint, waive_return{}, set_return_address{{workshop}}})
     all.insert(all.end(),
                {{role::buyer, bob, c}, {role::seller, ann, c}, {role::staff, operator_caller, c}});
   return all;
@@ -179,14 +185,30 @@ TEST_CASE("an order takes every transition of its table and no other", "[order]"
     all.push_back({role::saga, charge, report_payment{.version = 1, .charged_back = 3500}});
     all.push_back({role::saga, charge, report_payment{.version = 2}});
     all.push_back({role::seller, ann, receive_return{{true, one_cup}}});
+    if (!s.details.label) return all;
+    all = {{role::seller, ann, request_label{{workshop}}},
+           {role::seller, ann, cancel_label{}},
+           {role::seller, ann, accept{}},
+           {role::buyer, bob, request_return{{"Ugly"}}},
+           {role::seller, ann, approve_return{}},
+           {role::buyer, bob, request_return_label{}}};
+    using enum shipment::phase;
+    for (const std::uint32_t label : {0U, 1U})
+      for (const auto scan : {in_transit, delivered, returned})
+        all.push_back({role::saga, shipment::derive_id(self, label),
+                       report_shipment{s.version, scan, "DHL", "0034"}});
     return all;
   };
   const auto returning =
       received().after(bob, request_return{{"Ugly"}}).after(ann, approve_return{});
-  check_transitions<given_order>(
-      {absent(), to_pick_up(), to_pick_up().after(ann, accept{}), returning}, with_chargeback,
-      {"disputed refund", "received cancel", "refunded receive_return",
-       "return_rejected receive_return"});
+  auto with_label = sold();
+  with_label.address = flat;
+  with_label.label.emplace();
+  check_transitions<given_order>({absent(), to_pick_up(), to_pick_up().after(ann, accept{}),
+                                  returning, absent().after(purchase, place{with_label})},
+                                 with_chargeback,
+                                 {"disputed refund", "received cancel", "refunded receive_return",
+                                  "return_rejected receive_return"});
 }
 
 TEST_CASE("the seller is reminded, and an order that is not shipped is cancelled", "[order]") {
@@ -309,6 +331,105 @@ TEST_CASE("a dispute about a return concerns only the returned items", "[order]"
   CHECK((one.when(quarrel, demand_return{}).state().latest_return->items == quantities{{1, 1}}));
   one.after(charge, report_payment{.version = 1, .charged_back = 300});
   CHECK(refunded_by(one.when(quarrel, demand_refund{})) == 33);
+}
+
+TEST_CASE("each way of approving a return gives the buyer an address and a payer", "[order]") {
+  auto one = received().after(bob, request_return{{"Too small"}, flat});
+  const auto seen_by_buyer = [](const state& s) { return *view_of(s, bob).return_; };
+  CHECK_FALSE(seen_by_buyer(one.state()).address);
+
+  const approve_return chosen{{.address = workshop, .postage_paid_by = postage_payer::seller}};
+  const auto by_seller = seen_by_buyer(one.when(ann, chosen).state());
+  CHECK((by_seller.address == workshop && by_seller.postage_paid_by == postage_payer::seller));
+  const auto by_deadline = seen_by_buyer(one.when(self, expire{*one.state().deadline}).state());
+  CHECK((by_deadline.address == flat && by_deadline.postage_paid_by == postage_payer::buyer));
+
+  auto quarrel = complaint;
+  quarrel.saved_address = flat;
+  auto disputed = shipped().after(bob, quarrel);
+  const auto by_dispute =
+      seen_by_buyer(disputed.when(disputed.state().disputes.back(), demand_return{}).state());
+  CHECK((by_dispute.address == flat && by_dispute.postage_paid_by == postage_payer::seller));
+
+  auto nowhere = workshop;
+  nowhere.postal_code = "";
+  one.when(ann, approve_return{{.address = nowhere}}).refused(code::validation_failed);
+}
+
+TEST_CASE("a seller cannot let a return lapse by naming no address", "[order]") {
+  auto one = received().after(bob, request_return{{"Ugly", one_cup}}).after(ann, approve_return{});
+  CHECK((view_of(one.state(), ann).needs_action && !view_of(one.state(), bob).needs_action));
+  CHECK(sent<dispute::open>(one.when(bob, complaint)).at(0).details.amount == cents(333));
+
+  one.at(noon + days{10}).after(ann, set_return_address{{flat}});
+  CHECK(one.state().deadline == noon + days{24});
+  CHECK((!view_of(one.state(), ann).needs_action && view_of(one.state(), bob).needs_action));
+  one.when(bob, complaint).refused(code::invalid_transition);
+  one.when(ann, set_return_address{{flat}}).then();
+  one.when(ann, set_return_address{{workshop}}).then_a<return_address_set>();
+}
+
+TEST_CASE("the pieces that an approval leaves out can be disputed afterwards", "[order]") {
+  auto one = received().after(bob, request_return{{"Ugly", std::vector<chosen_line>{{"1", 3}}}});
+  CHECK_FALSE(call_decide(one.state(),
+                          command{approve_return{{.lines = std::vector<chosen_line>{{"2", 1}}}}},
+                          one.context_of(ann)));
+  one.after(ann, approve_return{{.lines = one_cup, .reason = "Two are used"}});
+  const auto line = view_of(one.state(), bob).lines.at(0);
+  CHECK((line.return_quantity == 1 && line.declined_quantity == 2));
+  CHECK(refunded_by(one.when(ann, receive_return{{true}})) == 333);
+  one.after(ann, receive_return{{true}});
+  CHECK(one.state().phase == phase::return_rejected);
+  CHECK(sent<dispute::open>(one.when(bob, complaint)).at(0).details.amount == cents(667));
+}
+
+TEST_CASE("the photos of a return are kept privately, and pass to its dispute", "[order]") {
+  const auto changes = [](const order_outcome& d) {
+    std::vector<std::int64_t> all;
+    for (const auto& one : sent<picture::count_private_use>(d)) all.push_back(one.change);
+    return all;
+  };
+  auto one = received();
+  one.when(bob, request_return{{"Broken", {}, std::vector(2, cracks[0])}})
+      .refused(code::validation_failed);
+  const request_return with_photos{{"Broken", {}, cracks}};
+  CHECK(changes(one.when(bob, with_photos)) == std::vector<std::int64_t>{1, 1});
+  one.after(bob, with_photos).after(ann, reject_return{{"Used"}});
+  CHECK(view_of(one.state(), ann).return_->photos.size() == 2);
+
+  const auto opening = sent<dispute::open>(one.when(bob, complaint)).at(0);
+  CHECK(opening.conversation.at(0).text == "Broken");
+  CHECK((opening.photos == std::vector<dispute::attachment>{{cracks[0], 0}, {cracks[1], 0}}));
+  const auto quarrel = one.after(bob, complaint).state().disputes.back();
+  CHECK(changes(one.when(quarrel, demand_return{})) == std::vector<std::int64_t>{-1, -1});
+}
+
+TEST_CASE("in data format 6 a return stores nothing that an older node cannot read", "[order]") {
+  const auto in_format_6 = [](const given_order& one, const user_id& caller, const command& c) {
+    auto ctx = one.context_of(caller);
+    ctx.format = 6;
+    return order_outcome{one.state(), call_decide(one.state(), c, ctx)};
+  };
+  in_format_6(received(), bob, request_return{{"Ugly"}, flat}).then_a<return_changed, advanced>();
+  CHECK(in_format_6(received(), bob, request_return{{"Ugly", {}, cracks}}).refusal().code ==
+        require_format(6, 7)->code);
+  const auto asked = received().after(bob, request_return{{"Ugly"}});
+  const auto approved = in_format_6(asked, ann, approve_return{{}, flat}).then_a<advanced>();
+  CHECK(view_of(approved.state(), ann).allowed_actions ==
+        std::vector<std::string>{"receive_return"});
+}
+
+TEST_CASE("the number of a known carrier becomes a link", "[order]") {
+  CHECK(tracking_url_of(" ups  Express", "1Z 999") == "https://www.ups.com/track?tracknum=1Z999");
+  CHECK(tracking_url_of("Mondial-Relay", "1")->starts_with("https://www.mondialrelay.fr/"));
+  CHECK(tracking_url_of("Correos Express", "1") != tracking_url_of("Correos", "1"));
+  CHECK_FALSE(tracking_url_of("Upstairs neighbour", "1"));
+  CHECK_FALSE(tracking_url_of("DHL", "1&next=elsewhere"));
+  CHECK_FALSE(tracking_url_of("DHL", " "));
+  const auto shown = view_of(shipped().state(), bob).fulfilment;
+  CHECK(shown.tracking_url->ends_with("=0034"));
+  CHECK(shown.late_at == noon + days{7});
+  CHECK((shown.is_arranged && !view_of(to_pick_up().state(), bob).fulfilment.is_arranged));
 }
 
 TEST_CASE("a replacement that is not sent refunds only the disputed items", "[order]") {
@@ -633,28 +754,33 @@ TEST_CASE("golden bytes of order events decode", "[order]") {
                             cents(5)};
   auto with_cause = entry;
   with_cause.cause = refund_cause::returned;
-  check_golden<event>("order", {placed{self, purchase, sold(), "123456"},
-                                placed{self, purchase, sold_with_fees()},
-                                advanced{"ship", phase::shipped, entry},
-                                fully_refunded{noon},
-                                reminded{entry},
-                                shipment_recorded{box},
-                                wrong_code_entered{"000000"},
-                                return_changed{{{{1, 2}}, "Too small", "Used", box}},
-                                dispute_linked{nth<dispute_id>(1)},
-                                items_refunded{{{1, 2}}, true},
-                                refund_requested{entry},
-                                payment_reported{{1, 2, 3, 4, true, {nth<refund_id>(1)}}},
-                                pickup_code_renewed{"123456"},
-                                chargeback_opened{},
-                                refund_requested{with_cause, cents(7)},
-                                parts_counted{},
-                                shipping_refunded{5},
-                                money_moved{entry},
-                                ended_by_chargeback{{{1, 2}}},
-                                sale_restored{},
-                                claim_changed{{1, 2, true}},
-                                inquiry_opened{}});
+  check_golden<event>(
+      "order",
+      {placed{self, purchase, sold(), "123456"},
+       placed{self, purchase, sold_with_fees()},
+       advanced{"ship", phase::shipped, entry},
+       fully_refunded{noon},
+       reminded{entry},
+       shipment_recorded{box},
+       wrong_code_entered{"000000"},
+       return_changed{{{{1, 2}}, "Too small", "Used", box}},
+       dispute_linked{nth<dispute_id>(1)},
+       items_refunded{{{1, 2}}, true},
+       refund_requested{entry},
+       payment_reported{{1, 2, 3, 4, true, {nth<refund_id>(1)}}},
+       pickup_code_renewed{"123456"},
+       chargeback_opened{},
+       refund_requested{with_cause, cents(7)},
+       parts_counted{},
+       shipping_refunded{5},
+       money_moved{entry},
+       ended_by_chargeback{{{1, 2}}},
+       sale_restored{},
+       claim_changed{{1, 2, true}},
+       inquiry_opened{},
+       return_changed{{{{1, 1}}, "Broken", {}, {}, cracks, postage_payer::seller, {{1, 2}}}},
+       return_address_set{{workshop}},
+       labels_changed{{.links = {{0, {.id = nth<shipment_id>(1)}}}, .withheld = 5}}});
 }
 
 }  // namespace resalehub::order

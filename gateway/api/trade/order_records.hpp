@@ -1,0 +1,28 @@
+#pragma once
+/// What an order keeps besides its amounts: the items as they were sold, the photos of a return,
+/// and the seller's address for returns. For the routes of orders and disputes; call the coroutines
+/// on the request's loop.
+
+#include "actors/trade/order.hpp"
+#include "gateway/routing/request_context.hpp"
+
+namespace resalehub {
+
+/// Adds the routes that read an order's items, their pictures and the photos of its return.
+void add_order_record_routes(api_resource& orders);
+route support_route(route row);
+
+/// Refuses while the cluster's data format has neither editions nor photos of evidence.
+std::optional<problem> require_kept_sales(const request_context& context);
+/// Returns the path parameter at this position as a number from 1, or not_found.
+result<std::uint32_t> path_number(const request_context& context, std::size_t position);
+
+/// Refuses unless the caller may attach these pictures to a return or a dispute.
+task<std::optional<problem>> check_evidence_photos(
+    const request_context& context, const std::optional<std::vector<picture_id>>& photos);
+
+/// Returns the first address of the seller's account, if it has one.
+task<result<std::optional<user::address>>> read_saved_return_address(const request_context& context,
+                                                                     const order::view& sold);
+
+}  // namespace resalehub

@@ -1,0 +1,181 @@
+// The workload "evidence": a seller rewrites a listing after each sale and removes it in the end,
+// and the buyer disputes the last order with a photo. Checks that each order still finds the
+// description that was bought, and that the pictures are counted once for each edition and dispute
+// that keeps them, and are no longer public.
+
+#include <deque>
+
+#include "actors/catalog/listing.hpp"
+#include "actors/catalog/picture.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/trade/checkout.hpp"
+#include "actors/trade/order.hpp"
+#include "tests/simulation/workloads/client_workload.hpp"
+#include "tests/simulation/workloads/workloads.hpp"
+
+namespace resalehub::simulation {
+namespace {
+
+class evidence_workload final : public client_workload {
+ public:
+  explicit evidence_workload(simulated_cluster& cluster)
+      : client_workload(cluster, {.name = "evidence", .pause_ms = 500, .actions_max = 3}) {}
+
+  void check() override {
+    for (const auto& one : deals_) {
+      check_eventually("evidence", 3 * delivery_limit_ns, [&] { return find_fault(one); });
+      cluster_.counts()["kept editions"] += one.bought.size();
+      cluster_.counts()["disputes with photos"] += one.steps.empty() ? 1 : 0;
+    }
+  }
+
+ private:
+  struct deal_step {
+    std::function<request_envelope()> make;
+    std::function<void(const std::string& reply)> note = {};
+  };
+  struct kept_deal {
+    user_id seller;
+    user_id buyer;
+    listing_id listing;
+    picture_id cover;
+    picture_id photo;
+    listing::quote quote = {};
+    std::vector<order_id> bought = {};  ///< the description of each is its position
+    std::deque<deal_step> steps = {};   ///< those that are not known to be done
+  };
+
+  static constexpr milliseconds long_time = std::chrono::days{30};
+
+  user_id new_person() {
+    const auto key = fresh_key();
+    return {derive_slot("evidence", key), derive_ulid("evidence", key)};
+  }
+  template <class Id>
+  Id new_id_of(const user_id& owner) {
+    return {owner.slot, derive_ulid("evidence", fresh_key())};
+  }
+  template <class What>
+  request_envelope request_of(const entity_id& to, const entity_id& by, const What& what) {
+    return command_of<std::variant<What>>(to, by, what, fresh_key());
+  }
+  template <class What>
+  void plan(kept_deal& one, const entity_id& to, const entity_id& by, const What& what) {
+    one.steps.push_back({[request = request_of(to, by, what)] { return request; }});
+  }
+
+  void plan_upload(kept_deal& one, const picture_id& id, const user_id& owner) {
+    plan(one, id, owner,
+         picture::announce{.source = {id, owner, "image/png", 1, {}},
+                           .terms = {.upload_ms = long_time, .unused_ms = long_time}});
+    plan(one, id, gateway_caller, picture::begin_storing{1, {.content_type = "image/jpeg"}});
+    plan(one, id, gateway_caller, picture::finish{1});
+  }
+
+  void plan_purchase(kept_deal& one) {
+    one.steps.push_back(
+        {[&one] { return query_of<listing::query>(one.listing, one.buyer, listing::read_quote{}); },
+         [&one](const std::string& reply) { one.quote = *decode_packed<listing::quote>(reply); }});
+    const auto id = new_id_of<checkout_id>(one.buyer);
+    one.steps.push_back({[this, &one, id] {
+      return request_of(id, one.buyer, checkout::start{.lines = {{one.quote, 1}}});
+    }});
+    plan(one, id, one.buyer, checkout::complete{"pm_card_visa", long_time});
+    one.steps.back().note = [&one](const std::string& reply) {
+      one.bought.push_back(decode_any_format<checkout::view>(reply)->order_ids.at(0));
+    };
+  }
+
+  void act(std::uint32_t client) override {
+    auto& one = deals_.emplace_back(kept_deal{.seller = new_person(), .buyer = new_person()});
+    one.listing = new_id_of<listing_id>(one.seller);
+    one.cover = new_id_of<picture_id>(one.seller);
+    one.photo = new_id_of<picture_id>(one.buyer);
+    plan_upload(one, one.cover, one.seller);
+    // No other workload audits the ledger of this currency.
+    const listing::details jacket{.title = "A jacket",
+                                  .description = "0",
+                                  .category = "shop",
+                                  .condition = listing::condition::good,
+                                  .price = money{1000, *currency::from_text("NOK")},
+                                  .images = std::vector{one.cover}};
+    plan(one, one.listing, one.seller, listing::create{{jacket, 5}, {one.seller, true}});
+    plan(one, one.listing, one.seller, listing::publish{});
+    const auto sales = random_.between(1, 3);
+    for (std::int64_t sale = 1; sale <= sales; ++sale) {
+      plan_purchase(one);
+      listing::edit rewritten;
+      rewritten.body.set(&listing::details::description, std::to_string(sale));
+      if (sale < sales) plan(one, one.listing, one.seller, rewritten);
+    }
+    plan(one, one.listing, one.seller, listing::remove{});
+    plan_upload(one, one.photo, one.buyer);
+    one.steps.push_back(
+        {[this, &one] { return request_of(one.bought.back(), one.seller, order::ship{{"DHL"}}); }});
+    one.steps.push_back({[this, &one] {
+      return request_of(one.bought.back(), one.buyer,
+                        order::open_dispute{.claim = {dispute::reason::counterfeit},
+                                            .terms = {long_time, long_time, long_time, long_time},
+                                            .photos = {{one.photo}}});
+    }});
+    continue_deal(client, one);
+  }
+
+  /// A deal ends with the first step that is refused or whose outcome is unknown.
+  void continue_deal(std::uint32_t client, kept_deal& one) {
+    if (one.steps.empty() || stopped()) return schedule_next(client);
+    send(one.steps.front().make(), [this, client, &one](const client_response& response) {
+      if (!response || !*response) return schedule_next(client);
+      if (const auto& note = one.steps.front().note) note((*response)->bytes);
+      one.steps.pop_front();
+      continue_deal(client, one);
+    });
+  }
+
+  template <class Reply, class Query>
+  std::optional<Reply> reply_to(const entity_id& of, const entity_id& by, const Query& query) {
+    const auto response = response_of(1, query_of<std::variant<Query>>(of, by, query));
+    if (!response || !*response) return std::nullopt;
+    return decode_packed<Reply>((*response)->bytes).value();
+  }
+
+  std::string description_of(const kept_deal& one, const order_id& id) {
+    const auto sources = reply_to<order::sources>(id, one.buyer, order::read_sources{});
+    if (!sources) return "nothing";
+    const auto number = sources->lines.at(0).edition;
+    const auto found = reply_to<listing::edition_answer>(one.listing, gateway_caller,
+                                                         listing::read_edition{number});
+    if (found && found->current) return found->current->description;
+    scan editions;
+    editions.index = listing::editions_index(one.listing);
+    editions.from = row_key::ascending(number);
+    editions.slot = one.listing.slot;
+    const auto rows = rows_of(1, editions);
+    return rows.empty() ? "no row" : decode_packed<listing::edition>(rows[0].value)->description;
+  }
+
+  std::string find_fault(const kept_deal& one) {
+    for (std::size_t i = 0; i < one.bought.size(); ++i)
+      if (const auto text = description_of(one, one.bought[i]); text != std::to_string(i))
+        return to_text(one.bought[i]) + " shows the description " + text;
+    if (!one.steps.empty()) return {};
+    for (const auto& [id, uses] :
+         {std::pair{one.cover, std::ssize(one.bought)}, std::pair{one.photo, std::ptrdiff_t{1}}}) {
+      const auto kept = reply_to<picture::state>(id, gateway_caller, picture::read_state{});
+      if (!kept || kept->phase != picture::phase::ready) return to_text(id) + " is gone";
+      if (kept->is_public()) return to_text(id) + " is public";
+      if (kept->uses != uses) return to_text(id) + " has " + std::to_string(kept->uses) + " uses";
+    }
+    return {};
+  }
+
+  std::deque<kept_deal> deals_;
+};
+
+}  // namespace
+
+std::unique_ptr<workload> make_evidence_workload(simulated_cluster& cluster) {
+  return std::make_unique<evidence_workload>(cluster);
+}
+
+}  // namespace resalehub::simulation
