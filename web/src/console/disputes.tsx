@@ -1,11 +1,14 @@
-import { useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import './disputes.css';
 
+import { useQuery } from '@tanstack/react-query';
+import { type ReactNode, useEffect, useState } from 'react';
+
+import type { components } from '../api/schema';
 import type { Dispute, Order, StatementPage } from '../api/types';
 import { formatMoney, type Money, parseMoney } from '../texts/format';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
-import { call, queryClient, useAdmin } from './admin';
+import { call, fetchFile, queryClient, useAdmin } from './admin';
 import { Alert, utcTime, withFields, words } from './parts';
 
 const remedy = (one: { outcome: string; amount?: Money | null }) =>
@@ -23,6 +26,44 @@ function Lines({ title, lines }: { title: string; lines: ReactNode[] }) {
     </section>
   );
 }
+
+/** An image cannot send the admin token, so the photo is fetched. */
+function Photo({ path }: { path: string }) {
+  const [url, setUrl] = useState<string | null>();
+  useEffect(() => {
+    const loaded = fetchFile(path.replace('/v1/', '/admin/')).then(URL.createObjectURL, () => null);
+    void loaded.then(setUrl);
+    return () => void loaded.then((made) => made && URL.revokeObjectURL(made));
+  }, [path]);
+  if (!url) return <span>{url === null && 'This photo cannot be read.'}</span>;
+  return (
+    <a href={url} target="_blank" rel="noreferrer">
+      <img src={url} alt="Open in full size" />
+    </a>
+  );
+}
+
+const withPhotos = (text: string | null, paths: string[]) =>
+  (text || paths.length > 0) && (
+    <>
+      {text}
+      <div className="dispute-photos">
+        {paths.map((path) => (
+          <Photo key={path} path={path} />
+        ))}
+      </div>
+    </>
+  );
+
+type SoldItem = components['schemas']['sold_item'];
+
+const itemLines = ({ category, condition, fields, description, pictures }: SoldItem) => [
+  `Category: ${category}; condition: ${words(condition)}`,
+  Object.entries(fields)
+    .map(([name, value]) => `${words(name)}: ${String(value)}`)
+    .join('; '),
+  withPhotos(description, pictures),
+];
 
 export function DisputeList() {
   const { data, error } = useAdmin<{ data: Dispute[]; page: { has_more: boolean } }>('/admin/disputes?limit=100', 3000);
@@ -43,10 +84,10 @@ export function DisputeList() {
   );
 }
 
-async function loadStatements(path: string, cursor?: string | null): Promise<string[]> {
+async function loadStatements(path: string, cursor?: string | null): Promise<ReactNode[]> {
   const { data, page } = await call<StatementPage>(`${path}?limit=100${cursor ? `&cursor=${cursor}` : ''}`);
-  const lines = data.map(
-    (one) => `${utcTime(one.created_at)}, ${one.by}${one.from_chat ? ' in the chat' : ''}: ${one.text}`,
+  const lines = data.map<ReactNode>((one) =>
+    withPhotos(`${utcTime(one.created_at)}, ${one.by}${one.from_chat ? ' in the chat' : ''}: ${one.text}`, one.photos),
   );
   return page.has_more ? lines.concat(await loadStatements(path, page.next_cursor)) : lines;
 }
@@ -56,6 +97,8 @@ async function loadDispute(path: string) {
   return {
     dispute,
     order: await call<Order>(`/admin/orders/${dispute.order_id}`),
+    // A cluster of an older data format has no such list.
+    items: await call<{ data: SoldItem[] }>(`/admin/orders/${dispute.order_id}/items`).catch((error: Error) => error),
     messages: await loadStatements(`${path}/messages`),
     evidence: await loadStatements(`${path}/evidence`),
   };
@@ -109,7 +152,7 @@ export function DisputePage({ id }: { id: string }) {
     gcTime: 0,
   });
   if (!data) return <Alert error={error} />;
-  const { dispute, order } = data;
+  const { dispute, order, items } = data;
   return (
     <>
       <h1>{dispute.title}</h1>
@@ -122,7 +165,7 @@ export function DisputePage({ id }: { id: string }) {
               `Status: ${words(dispute.status)}`,
               `Buyer: ${dispute.buyer.display_name}; seller: ${dispute.seller.display_name}`,
               `Opened ${utcTime(dispute.opened_at)} by ${dispute.opened_by}: ${words(dispute.reason)}`,
-              dispute.description,
+              withPhotos(dispute.description, dispute.photos),
               `In dispute: ${formatMoney(dispute.amount)}; wanted: ${words(dispute.desired_outcome ?? 'not stated')}`,
               dispute.resolution && `Decision: ${remedy(dispute.resolution)}. ${dispute.resolution.note ?? ''}`,
             ]}
@@ -134,10 +177,19 @@ export function DisputePage({ id }: { id: string }) {
               `Payment: ${words(order.payment_status)}`,
               ...order.lines.map((line) => `${line.quantity} × ${line.title}, ${formatMoney(line.paid)}`),
               `Delivery: ${order.fulfilment.method}, ${parcel(order.fulfilment.shipment)}`,
-              order.return && `Return: ${parcel(order.return.shipment)}. ${order.return.reason ?? ''}`,
+              order.return &&
+                withPhotos(
+                  `Return: ${parcel(order.return.shipment)}. ${order.return.reason ?? ''}`,
+                  order.return.photos,
+                ),
               order.return?.rejection && `Return rejected: ${order.return.rejection}`,
             ]}
           />
+          {items instanceof Error ? (
+            <Alert error={items} />
+          ) : (
+            items.data.map((one) => <Lines key={one.line_id} title={`As sold: ${one.title}`} lines={itemLines(one)} />)
+          )}
           <Lines title="Proposals" lines={dispute.proposals.map((one) => `${one.by}: ${remedy(one)}`)} />
           <Lines title="Messages" lines={data.messages} />
           <Lines title="Evidence" lines={data.evidence} />

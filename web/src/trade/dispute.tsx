@@ -1,10 +1,12 @@
 /** A dispute, for the buyer and the seller. Its queries start with `orders`, so that both are reloaded together. */
+import './order.css';
+
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link, useParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
-import { useMe } from '../api/queries';
+import { orderQuery, useMe } from '../api/queries';
 import type { Dispute, Remedy, StatementPage } from '../api/types';
 import { storefront } from '../market/storefront';
 import { formatMoney } from '../texts/format';
@@ -12,9 +14,11 @@ import { type Texts, useTexts } from '../texts/language';
 import { Field, Form } from '../ui/forms/form';
 import { More } from '../ui/more';
 import { amountOf, NextStep, OneOf, type Step } from '../ui/next_step';
-import { Fact, formatMoment } from './order_facts';
 import { Load, Loading, Page } from '../ui/page';
 import { usePages } from '../ui/rows';
+import { Fact, formatMoment, orderNumber } from './order_facts';
+import { OrderLines } from './order_items';
+import { PrivatePhotos, usePhotos } from './order_photos';
 
 export default function DisputePage() {
   const t = useTexts();
@@ -40,13 +44,24 @@ function DisputeDetails({ dispute }: { dispute: Dispute }) {
   const { status, resolution, deadline_at } = dispute;
   const role = useMe()?.id === dispute.seller.id ? 'seller' : 'buyer';
   const proposal = dispute.allowed_actions.includes('propose') ? dispute.proposals.at(-1) : undefined;
+  const order = useQuery(orderQuery(dispute.order_id)).data;
   const deadlines: Record<string, string> = t.disputes.atDeadline;
   return (
     <div className="two-columns">
       <div className="case">
+        <section className="complaint">
+          <h2>
+            {t.disputes.reasons[dispute.reason]}: {dispute.title}
+          </h2>
+          {dispute.description && <p className="order-text">{dispute.description}</p>}
+          <PrivatePhotos paths={dispute.photos} />
+          <p className="quiet">
+            {nameOf(dispute, dispute.opened_by)} · {formatMoment(dispute.opened_at)}
+          </p>
+        </section>
         <NextStep
           key={dispute.proposals.filter(({ by }) => by !== role).length} // a new proposal closes the form that accepts the old one
-          status={t.disputes.statuses[status]}
+          status={status === 'awaiting_seller' && role === 'seller' ? t.disputes.yourTurn : t.disputes.statuses[status]}
           deadline={deadline_at ? `${deadlines[status]} ${formatMoment(deadline_at)}` : undefined}
           steps={stepsOf(t, dispute)}
           allowed={dispute.allowed_actions}
@@ -64,19 +79,21 @@ function DisputeDetails({ dispute }: { dispute: Dispute }) {
           {resolution?.note && <p>{resolution.note}</p>}
           {dispute.chargeback_open && <p>{t.disputes.chargeback}</p>}
         </NextStep>
+        {order && (
+          <section>
+            <h2>{t.disputes.whatWasSold}</h2>
+            <OrderLines order={order} isSeller={role === 'seller'} isOpen={order.lines.length === 1} />
+          </section>
+        )}
         <Statements dispute={dispute} kind="messages" action="post_message" />
         <Statements dispute={dispute} kind="evidence" action="add_evidence" />
       </div>
       <aside className="summary">
-        <h2>{dispute.title}</h2>
-        {dispute.description && <p>{dispute.description}</p>}
         <dl className="totals">
-          <Fact name={t.orders.reason}>{t.disputes.reasons[dispute.reason]}</Fact>
+          <Fact name={t.orders.order}>{orderNumber(dispute.order_id)}</Fact>
           <Fact name={t.disputes.wanted}>
             {dispute.desired_outcome && t.disputes.outcomes[dispute.desired_outcome]}
           </Fact>
-          <Fact name={t.disputes.openedBy}>{nameOf(dispute, dispute.opened_by)}</Fact>
-          <Fact name={t.disputes.openedOn}>{formatMoment(dispute.opened_at)}</Fact>
           <Fact name={t.orders.amount} isTotal>
             {formatMoney(dispute.amount)}
           </Fact>
@@ -140,8 +157,15 @@ function Statements({ dispute, kind, action }: { dispute: Dispute; kind: 'messag
   const query = usePages(['orders', dispute.id, kind], (cursor): Promise<StatementPage> =>
     bodyOf(api.GET(address, { params: { path, query: { limit: 100, cursor } } })),
   );
+  const draft = `${kind} ${dispute.id}`;
+  const photos = usePhotos(draft);
   async function add({ text = '' }) {
-    await bodyOf(api.POST(address, { params: { path }, body: { text } }));
+    const params = { path };
+    if (kind === 'messages') await bodyOf(api.POST('/v1/disputes/{id}/messages', { params, body: { text } }));
+    else {
+      const body = { text: text.trim() ? text : null, photos: await photos.finish() };
+      await bodyOf(api.POST('/v1/disputes/{id}/evidence', { params, body }));
+    }
     await query.refetch();
   }
   const mayAdd = dispute.allowed_actions.includes(action);
@@ -155,7 +179,8 @@ function Statements({ dispute, kind, action }: { dispute: Dispute; kind: 'messag
           <ol className="timeline">
             {all.map((one, index) => (
               <li key={index}>
-                <p>{one.text}</p>
+                {one.text && <p>{one.text}</p>}
+                <PrivatePhotos paths={one.photos} />
                 <p className="quiet">
                   {nameOf(dispute, one.by)} · {formatMoment(one.created_at)}
                   {one.from_chat && ` · ${t.disputes.fromChat}`}
@@ -167,8 +192,9 @@ function Statements({ dispute, kind, action }: { dispute: Dispute; kind: 'messag
       </Load>
       <More query={query} />
       {mayAdd && (
-        <Form submit={texts.send} onSubmit={add} isSecondary resets>
-          <Field name="text" label={texts.field} rows={2} maxLength={4000} isRequired />
+        <Form submit={texts.send} onSubmit={add} draft={draft} isSecondary resets>
+          <Field name="text" label={texts.field} rows={2} maxLength={4000} isRequired={photos.isEmpty} />
+          {kind === 'evidence' && photos.field}
         </Form>
       )}
     </section>

@@ -18,3 +18,16 @@ export function useHasOrders(): boolean {
   });
   return has_checkout || !!earlier.data?.some((page) => page.data.length > 0);
 }
+
+/** Live messages reload it, like all queries that start with `orders`. */
+export const summaryQuery = {
+  queryKey: ['orders', 'summary'],
+  queryFn: () => bodyOf(api.GET('/v1/me/order-summary')),
+  staleTime: 60_000,
+};
+
+/** Returns the number of orders that wait for the person. */
+export function useOrdersToDo(): number {
+  const { data } = useQuery({ ...summaryQuery, enabled: !!useMe() });
+  return data ? data.buyer.need_action + data.seller.need_action : 0;
+}

@@ -1,4 +1,6 @@
 /** The parts of an order that its page, its receipt and its dispute show. */
+import './order.css';
+
 import type { ReactNode } from 'react';
 
 import type { Order } from '../api/types';
@@ -8,7 +10,9 @@ import { useTexts } from '../texts/language';
 import { ItemsWithFee } from './totals';
 
 export const formatMoment = (time: string) => formatDate(time, { dateStyle: 'medium', timeStyle: 'short' });
-const formatDeduction = (one: Money) => formatMoney({ ...one, amount: -one.amount });
+/** The end of the id, which is random, for people to read out and to write on a parcel. */
+export const orderNumber = (id: string) => `${id.slice(-8, -4)}-${id.slice(-4)}`;
+export const formatDeduction = (one: Money) => formatMoney({ ...one, amount: -one.amount });
 
 /** A row of a list with the class `totals`. It is left out if it has no value. */
 export function Fact({ name, isTotal, children }: { name: string; isTotal?: boolean; children: ReactNode }) {
@@ -27,7 +31,7 @@ export const pricesOf = (line: Order['lines'][number], isSeller: boolean) =>
     ? { each: line.unit_price, total: line.line_total }
     : { each: line.buyer_unit_price, total: line.buyer_line_total };
 
-export function OrderTotals({ order: { totals }, isSeller }: { order: Order; isSeller: boolean }) {
+export function OrderTotals({ order: { totals, labels }, isSeller }: { order: Order; isSeller: boolean }) {
   const t = useTexts();
   const hasFee = totals.buyer_fee.amount > 0;
   return (
@@ -46,6 +50,7 @@ export function OrderTotals({ order: { totals }, isSeller }: { order: Order; isS
         <Fact name={t.cart.total} isTotal>
           {formatMoney(totals.total)}
         </Fact>
+        <Fact name={t.shipping.withheld}>{!!labels?.withheld.amount && formatMoney(labels.withheld)}</Fact>
         <Fact name={t.orders.paidBack}>{totals.refunded.amount > 0 && formatDeduction(totals.refunded)}</Fact>
       </dl>
       {hasFee && !isSeller && <p className="fee-explanation">{t.fees.explained}</p>}
@@ -53,10 +58,48 @@ export function OrderTotals({ order: { totals }, isSeller }: { order: Order; isS
   );
 }
 
+type Postal = NonNullable<Order['fulfilment']['address']>;
+
+const Lines = ({ of }: { of: Postal }) =>
+  [...addressLines(of), of.phone].map((line, index) => line && <div key={index}>{line}</div>);
+
+/** The address to which a parcel goes, beside the step that sends it. */
+export function AddressNote({ title, address, children }: { title: string; address: Postal; children?: ReactNode }) {
+  return (
+    <div className="order-note">
+      <h3>{title}</h3>
+      <address>
+        <Lines of={address} />
+      </address>
+      {children}
+    </div>
+  );
+}
+
+interface Sent {
+  shipment: Order['fulfilment']['shipment'];
+  tracking_url: string | null;
+}
+
+export function Parcel({ name, sent }: { name: string; sent: Sent | null }) {
+  if (!sent?.shipment) return null;
+  const { carrier, tracking_number } = sent.shipment;
+  return (
+    <Fact name={name}>
+      {carrier}{' '}
+      {sent.tracking_url ? (
+        <a href={sent.tracking_url} target="_blank" rel="noreferrer">
+          {tracking_number}
+        </a>
+      ) : (
+        tracking_number
+      )}
+    </Fact>
+  );
+}
+
 export function OrderAddress({ order }: { order: Order }) {
   const t = useTexts();
   const to = order.fulfilment.address;
-  if (!to) return null;
-  const lines = [...addressLines(to), to.phone];
-  return <Fact name={t.orders.address}>{lines.map((line, index) => line && <div key={index}>{line}</div>)}</Fact>;
+  return <Fact name={t.orders.address}>{to && <Lines of={to} />}</Fact>;
 }

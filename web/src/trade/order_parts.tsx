@@ -1,10 +1,13 @@
 /** The fields with which a person chooses parts of an order, for a return or a refund. */
+import './order.css';
+
 import { useState } from 'react';
 
 import { Problem } from '../api/client';
 import type { Order } from '../api/types';
 import { formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
+import { Checkbox } from '../ui/forms/checkbox';
 import { Field } from '../ui/forms/form';
 import { amountOf, OneOf } from '../ui/next_step';
 
@@ -19,31 +22,62 @@ export const keptPieces = (order: Order): Pieces[] =>
     .map(({ id, title, quantity, refunded_quantity }) => ({ id, title, count: quantity - refunded_quantity }))
     .filter(({ count }) => count > 0);
 
-/** Asks how many of each line, unless there is only one piece. */
-export function PieceFields({ pieces }: { pieces: Pieces[] }) {
+const isOnePiece = (pieces: Pieces[]) => pieces.length === 1 && pieces[0]?.count === 1;
+
+/** Asks which pieces, unless there is only one. With `startsEmpty`, none of several lines is chosen at first. */
+export function PieceFields({
+  pieces,
+  label,
+  startsEmpty,
+}: {
+  pieces: Pieces[];
+  label: string;
+  startsEmpty?: boolean;
+}) {
   const t = useTexts();
-  if (pieces.length === 1 && pieces[0]?.count === 1) return null;
-  return pieces.map(({ id, title, count }) => (
-    <Field
-      key={id}
-      name={id}
-      label={title}
-      hint={t.orders.howMany({ count })}
-      defaultValue={`${count}`}
-      inputMode="numeric"
-      pattern="[0-9]+"
-      isRequired
-    />
-  ));
+  if (isOnePiece(pieces)) return null;
+  const isChosen = !startsEmpty || pieces.length === 1;
+  return (
+    <fieldset className="order-choices">
+      <legend>{label}</legend>
+      {pieces.map(({ id, title, count }) =>
+        count === 1 ? (
+          <Checkbox key={id} name={id} value="1" defaultChecked={isChosen}>
+            {title}
+          </Checkbox>
+        ) : (
+          <Field
+            key={id}
+            name={id}
+            label={title}
+            hint={t.orders.howMany({ count })}
+            defaultValue={`${isChosen ? count : 0}`}
+            inputMode="numeric"
+            pattern="[0-9]+"
+            isRequired
+          />
+        ),
+      )}
+    </fieldset>
+  );
 }
 
 /** Reads the `PieceFields`. Throws a problem if all are zero. */
 export function chosenLines(pieces: Pieces[], values: Record<string, string>) {
   const lines = pieces
-    .map(({ id, count }) => ({ line_id: id, quantity: Math.min(count, Number(values[id] ?? count)) }))
+    .map(({ id, count }) => ({
+      line_id: id,
+      quantity: isOnePiece(pieces) ? 1 : Math.min(count, Number(values[id] ?? 0)),
+    }))
     .filter(({ quantity }) => quantity > 0);
   if (lines.length === 0) throw new Problem(422, 'nothing_to_return');
   return lines;
+}
+
+/** Like `chosenLines`, but returns null if all pieces are chosen. */
+export function chosenPart(pieces: Pieces[], values: Record<string, string>) {
+  const lines = chosenLines(pieces, values);
+  return pieces.every(({ count }, index) => lines[index]?.quantity === count) ? null : lines;
 }
 
 export function RefundFields({ order }: { order: Order }) {
@@ -60,7 +94,7 @@ export function RefundFields({ order }: { order: Order }) {
   return (
     <>
       <OneOf name="part" label={t.orders.refundWhat} choices={choices} value={part} onChange={setPart} />
-      {part === 'lines' && <PieceFields pieces={keptPieces(order)} />}
+      {part === 'lines' && <PieceFields pieces={keptPieces(order)} label={t.orders.items} />}
       {part === 'shipping' && <p>{formatMoney(refundable_shipping)}</p>}
       {part === 'all' && <p>{formatMoney(refundable)}</p>}
       {part === 'amount' && (

@@ -1,60 +1,109 @@
 /** One's purchases and sales. */
-import { Link, useSearchParams } from 'react-router-dom';
+import './order.css';
+
+import { useQuery } from '@tanstack/react-query';
+import { Link, Navigate, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
 import type { Order, OrderPage } from '../api/types';
 import { formatDate, formatMoney } from '../texts/format';
-import { type Texts, useTexts } from '../texts/language';
-import { LinePicture } from '../ui/line_picture';
-import { Message, Page } from '../ui/page';
+import { useTexts } from '../texts/language';
+import { Loading, Message, Page } from '../ui/page';
 import { Rows, usePages } from '../ui/rows';
+import { SoldPicture } from './order_items';
+import { nextStepName } from './order_task';
+import { summaryQuery } from './has_orders';
 import { TradeTabs } from './trade_tabs';
 
-/** The actions for which an order waits. */
-const tasks: Record<string, keyof Texts['orders']['steps']> = {
-  ship: 'ship',
-  hand_over: 'handOver',
-  confirm_receipt: 'confirmReceipt',
-  approve_return: 'approveReturn',
-  ship_return: 'shipReturn',
-  receive_return: 'receiveReturn',
+type Role = 'buyer' | 'seller';
+type Status = Exclude<Order['status'], 'absent'>;
+type Filter = 'all' | 'toDo' | 'open' | 'problems' | 'done' | 'cancelled';
+
+const filters: Record<Filter, { status?: Status[]; needs_action?: 'true' }> = {
+  all: {},
+  toDo: { needs_action: 'true' },
+  open: { status: ['paid', 'accepted', 'shipped', 'delivered'] },
+  problems: { status: ['return_requested', 'return_rejected', 'returning', 'return_shipped', 'disputed'] },
+  done: { status: ['received', 'completed', 'closed'] },
+  cancelled: { status: ['cancelled', 'refunded'] },
 };
+const filterNames = Object.keys(filters) as Filter[];
+
+const addressOf = (role: Role, filter: Filter) => `/orders?role=${role}${filter === 'all' ? '' : `&show=${filter}`}`;
 
 export default function Orders() {
   const t = useTexts();
   const [address] = useSearchParams();
-  const role = address.get('role') === 'seller' ? 'seller' : 'buyer';
-  const query = usePages(['orders', role], (cursor): Promise<OrderPage> =>
-    bodyOf(api.GET('/v1/orders', { params: { query: { role, cursor } } })),
-  );
+  const role = address.get('role');
+  const filter = filterNames.find((name) => name === address.get('show')) ?? 'all';
   return (
     <Page title={t.orders.title} width="medium">
-      <TradeTabs current={role} />
-      <Rows
-        query={query}
-        none={
-          <Message icon="orders" title={t.orders.none[role]}>
-            <Link className="button primary" to={role === 'buyer' ? '/' : '/sell'}>
-              {role === 'buyer' ? t.actions.browse : t.nav.sell}
-            </Link>
-          </Message>
-        }
-      >
-        {(order) => <OrderRow key={order.id} order={order} role={role} />}
-      </Rows>
+      {role === 'buyer' || role === 'seller' ? <OrderList role={role} filter={filter} /> : <FirstList />}
     </Page>
   );
 }
 
-function OrderRow({ order, role }: { order: Order; role: 'buyer' | 'seller' }) {
+/** Leads to the orders that wait for the person, or else to a list that is not empty. */
+function FirstList() {
+  const { data, isFetchedAfterMount } = useQuery({ ...summaryQuery, refetchOnMount: 'always', retry: false });
+  if (!isFetchedAfterMount) return <Loading />;
+  const waiting = (['seller', 'buyer'] as const).find((role) => data?.[role].need_action);
+  const role = data?.seller.orders && !data.buyer.orders ? 'seller' : 'buyer';
+  return <Navigate to={waiting ? addressOf(waiting, 'toDo') : addressOf(role, 'all')} replace />;
+}
+
+function OrderList({ role, filter }: { role: Role; filter: Filter }) {
+  const t = useTexts();
+  const query = usePages(['orders', role, filter], (cursor): Promise<OrderPage> =>
+    bodyOf(api.GET('/v1/orders', { params: { query: { role, cursor, ...filters[filter] } } })),
+  );
+  const none =
+    filter === 'all' ? (
+      <Message icon="orders" title={t.orders.none[role]}>
+        <Link className="button primary" to={role === 'buyer' ? '/' : '/sell'}>
+          {role === 'buyer' ? t.actions.browse : t.nav.sell}
+        </Link>
+      </Message>
+    ) : (
+      <Message
+        icon={filter === 'toDo' ? 'check' : 'orders'}
+        title={t.orders.none[filter === 'toDo' ? 'toDo' : 'found']}
+      />
+    );
+  return (
+    <>
+      <TradeTabs current={role} />
+      {(filter !== 'all' || query.data?.length !== 0) && (
+        <nav className="chips" aria-label={t.orders.filter}>
+          {filterNames.map((name) => (
+            <Link
+              key={name}
+              className="chip"
+              to={addressOf(role, name)}
+              aria-current={name === filter || undefined}
+              replace
+            >
+              {t.orders.filters[name]}
+            </Link>
+          ))}
+        </nav>
+      )}
+      <Rows query={query} none={!query.hasNextPage && none}>
+        {(order) => <OrderRow key={order.id} order={order} role={role} />}
+      </Rows>
+    </>
+  );
+}
+
+function OrderRow({ order, role }: { order: Order; role: Role }) {
   const t = useTexts();
   const [first, ...others] = order.lines;
   const other = role === 'buyer' ? order.seller : order.buyer;
-  const task = order.allowed_actions.map((action) => tasks[action]).find(Boolean);
+  const step = nextStepName(t, order);
   return (
     <li>
       <Link className="row" to={`/orders/${order.id}`}>
-        <LinePicture id={first!.listing_id} />
+        <SoldPicture order={order} line={first!} />
         <span className="row-text">
           <strong>
             {first!.title}
@@ -65,7 +114,7 @@ function OrderRow({ order, role }: { order: Order; role: 'buyer' | 'seller' }) {
           </span>
           <span className="quiet">
             {t.orders.statuses[order.status]}
-            {task && <b> · {t.orders.next({ step: t.orders.steps[task].name })}</b>}
+            {step && <b className={order.needs_action ? 'order-task' : undefined}> · {t.orders.next({ step })}</b>}
           </span>
         </span>
         <strong>{formatMoney(order.totals.total)}</strong>

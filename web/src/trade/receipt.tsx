@@ -9,7 +9,7 @@ import { Brand } from '../market/brand';
 import { formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
-import { Fact, formatMoment, OrderAddress, OrderTotals, pricesOf } from './order_facts';
+import { Fact, formatMoment, OrderAddress, orderNumber, OrderTotals, pricesOf } from './order_facts';
 import { Load, Page } from '../ui/page';
 
 export default function Receipt() {
@@ -31,7 +31,7 @@ export default function Receipt() {
         {(order) => (
           <div className="order-receipt">
             <dl className="totals">
-              <Fact name={t.orders.order}>{order.id}</Fact>
+              <Fact name={t.orders.order}>{orderNumber(order.id)}</Fact>
               <Fact name={t.orders.placed}>{formatMoment(order.placed_at)}</Fact>
               <Fact name={t.listing.seller}>{order.seller.display_name}</Fact>
               <Fact name={t.orders.buyer}>{order.buyer.display_name}</Fact>
@@ -59,7 +59,11 @@ export default function Receipt() {
               </tbody>
             </table>
             <OrderTotals order={order} isSeller={isSeller} />
-            <p className="quiet">{t.orders.receiptNote}</p>
+            <p className="quiet">
+              {t.orders.receiptNote}
+              <br />
+              {order.id}
+            </p>
             <div className="buttons">
               <Button kind="primary" onPress={() => print()}>
                 {t.orders.print}

@@ -1,12 +1,19 @@
+import './order.css';
+
+import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router-dom';
 
 import { useTexts } from '../texts/language';
+import { Count } from '../ui/shell';
+import { summaryQuery } from './has_orders';
 
 /** Switches between one's purchases, sales and offers. */
 export function TradeTabs({ current }: { current: 'buyer' | 'seller' | 'offers' }) {
   const t = useTexts();
+  const { data } = useQuery(summaryQuery);
+  const counts = { buyer: data?.buyer.need_action ?? 0, seller: data?.seller.need_action ?? 0, offers: 0 };
   const tabs = [
-    ['buyer', '/orders', t.orders.roles.buyer],
+    ['buyer', '/orders?role=buyer', t.orders.roles.buyer],
     ['seller', '/orders?role=seller', t.orders.roles.seller],
     ['offers', '/offers', t.offers.title],
   ] as const;
@@ -15,6 +22,7 @@ export function TradeTabs({ current }: { current: 'buyer' | 'seller' | 'offers' 
       {tabs.map(([id, to, name]) => (
         <Link key={id} to={to} aria-current={id === current ? 'page' : undefined}>
           {name}
+          <Count count={counts[id]} text={t.nav.toDo({ count: counts[id] })} />
         </Link>
       ))}
     </nav>

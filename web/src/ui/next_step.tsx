@@ -11,6 +11,7 @@ import { queryClient } from '../api/queries';
 import { parseMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from './button';
+import { hasDraft } from './drafts';
 import { Form } from './forms/form';
 import { Icon } from './icons';
 
@@ -19,6 +20,8 @@ export interface Step {
   text: { name: string; hint: string };
   isPrimary?: boolean;
   fields?: ReactNode;
+  /** The name under which its form keeps what is typed. A step with a draft is open at first. */
+  draft?: string;
   send: (values: Record<string, string>) => Parameters<typeof bodyOf>[0];
 }
 
@@ -35,7 +38,9 @@ interface NextStepProps {
 export function NextStep({ status, deadline, steps, allowed, children }: NextStepProps) {
   const t = useTexts();
   const heading = useRef<HTMLHeadingElement>(null);
-  const [chosen, setChosen] = useState('');
+  const [chosen, setChosen] = useState(
+    () => allowed.find((name) => steps[name]?.draft && hasDraft(steps[name].draft)) ?? '',
+  );
   const step = allowed.includes(chosen) ? steps[chosen] : undefined;
   function choose(name: string) {
     setChosen(name);
@@ -60,6 +65,8 @@ export function NextStep({ status, deadline, steps, allowed, children }: NextSte
       )}
       {step ? (
         <Form
+          key={chosen}
+          draft={step.draft}
           label={step.text.name}
           submit={step.text.name}
           onSubmit={send}
