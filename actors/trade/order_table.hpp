@@ -34,8 +34,8 @@ inline constexpr auto table = make_state_machine<phase>({
     {phase::accepted, action<end_trade>, role::saga, phase::cancelled},
     // Replaces a cancellation if the seller owes a replacement for only some of the items.
     {phase::accepted, action<advanced>, role::system, phase::received},
-    // This and the later rows for `advanced` without a comment follow a carrier's scans.
-    {phase::accepted, action<advanced>, role::system, phase::shipped},
+    // The rows for `advanced` by `saga` follow a shipment's report of scans.
+    {phase::accepted, action<advanced>, role::saga, phase::shipped},
     {phase::accepted, action<refund>, role::seller, phase::accepted},
     {phase::accepted, action<refund>, role::staff, phase::accepted},
     {phase::accepted, action<fully_refunded>, role::system, phase::refunded},
@@ -46,7 +46,8 @@ inline constexpr auto table = make_state_machine<phase>({
     {phase::shipped, action<open_dispute>, role::buyer, phase::disputed},
     {phase::shipped, action<open_dispute>, role::staff, phase::disputed},
     {phase::shipped, action<expire>, role::system, phase::received},
-    {phase::shipped, action<advanced>, role::system, phase::delivered},
+    {phase::shipped, action<advanced>, role::saga, phase::delivered},
+    // The parcel has come back, or is lost at the deadline.
     {phase::shipped, action<advanced>, role::system, phase::cancelled},
     {phase::shipped, action<refund>, role::seller, phase::shipped},
     {phase::shipped, action<refund>, role::staff, phase::shipped},
@@ -57,7 +58,7 @@ inline constexpr auto table = make_state_machine<phase>({
     {phase::delivered, action<open_dispute>, role::buyer, phase::disputed},
     {phase::delivered, action<open_dispute>, role::staff, phase::disputed},
     {phase::delivered, action<expire>, role::system, phase::received},
-    {phase::delivered, action<advanced>, role::system, phase::cancelled},
+    {phase::delivered, action<advanced>, role::saga, phase::cancelled},
     {phase::delivered, action<refund>, role::seller, phase::delivered},
     {phase::delivered, action<refund>, role::staff, phase::delivered},
     {phase::delivered, action<fully_refunded>, role::system, phase::refunded},
@@ -96,7 +97,7 @@ inline constexpr auto table = make_state_machine<phase>({
 
     {phase::returning, action<ship_return>, role::buyer, phase::return_shipped},
     {phase::returning, action<request_return_label>, role::buyer, phase::returning},
-    {phase::returning, action<advanced>, role::system, phase::return_shipped},
+    {phase::returning, action<advanced>, role::saga, phase::return_shipped},
     {phase::returning, action<open_dispute>, role::buyer, phase::disputed},
     {phase::returning, action<receive_return>, role::seller, phase::received},
     {phase::returning, action<set_return_address>, role::seller, phase::returning},
