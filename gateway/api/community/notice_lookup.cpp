@@ -21,14 +21,20 @@ struct notice_lookup {
   room_id room = {};
   dispute_id dispute = {};
   checkout_id checkout = {};
-  order_id order_of_return = {};
+  order_id order_of_return = {};  ///< set if the notice may be about a return
   order_id order = {};
   listing_id listing = {};
   user_id person = {};
+  bool is_about_return = false;
   bool is_about_latest_return = false;
   bool has_title = false;
   notice_facts facts = {};
 };
+
+bool is_parcel_notice(const messaging::notice& one) { return one.name.starts_with("shipment."); }
+bool is_refund_notice(const messaging::notice& one) {
+  return one.name == "order.refund_requested" || one.name == "refund.succeeded";
+}
 
 notice_lookup start_lookup(const addressed_notice& one) {
   notice_lookup lookup{.of = &one};
@@ -47,7 +53,9 @@ notice_lookup start_lookup(const addressed_notice& one) {
   lookup.checkout = id_from_text<checkout_id>(linked).value_or(checkout_id{});
   lookup.order = id_from_text<order_id>(linked).value_or(order_id{});
   lookup.listing = id_from_text<listing_id>(linked).value_or(listing_id{});
-  if (notice.name.starts_with("order.return")) lookup.order_of_return = lookup.order;
+  lookup.is_about_return = notice.name.starts_with("order.return");
+  if (lookup.is_about_return || is_parcel_notice(notice) || is_refund_notice(notice))
+    lookup.order_of_return = lookup.order;
   return lookup;
 }
 
@@ -73,7 +81,15 @@ void take_facts(notice_lookup& to, const checkout::view& purchase) {
 /// the rest of them.
 void take_facts(notice_lookup& to, const std::vector<order::history_entry>& history) {
   using enum order::milestone;
-  to.is_about_latest_return = true;
+  for (const auto& one : history) {
+    if (one.occurred_at > to.of->at) break;
+    if (is_refund_notice(to.of->notice) && one.type == refund_requested)
+      to.is_about_return = one.cause == order::refund_cause::returned;
+    if (is_parcel_notice(to.of->notice) &&
+        (one.type == return_approved || one.type == dispute_ended))
+      to.is_about_return = one.type == return_approved;
+  }
+  to.is_about_latest_return = to.is_about_return;
   for (std::size_t i = 1; i < history.size(); ++i) {
     const auto type = history[i].type;
     const bool is_rest = type == return_incomplete ||
@@ -90,7 +106,7 @@ void take_facts(notice_lookup& to, const order::view& sold) {
     to.facts.country = address->country.value;
   }
   to.listing = sold.lines.front().item.listing_id;
-  if (!to.order_of_return.is_none() && !to.is_about_latest_return) return;
+  if (to.is_about_return && !to.is_about_latest_return) return;
   for (const auto& line : sold.lines) {
     auto quantity = to.is_about_latest_return ? line.return_quantity : line.item.quantity;
     if (to.of->notice.name == "order.return_requested") quantity += line.declined_quantity;

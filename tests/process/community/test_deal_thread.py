@@ -148,6 +148,23 @@ def test_an_offer_for_a_bundle_says_how_many_things_it_is_for(market):
     assert "whole bundle of 3 items" in made["text"]
 
 
+def test_the_notices_of_a_return_name_only_the_returned_item(market):
+    sam, bea = market.seller(), market.person()
+    cart = bea.cart()
+    for title in "Tent", "Lamp":
+        bea.add_to_cart(cart, sam.sell(title=title))
+    order = bea.receive(sam.ship(bea.pay(bea.check_out_cart(cart))))
+    path = f"/v1/orders/{order['id']}"
+    lamp = {"line_id": order["lines"][1]["id"], "quantity": 1}
+    bea.api.post(f"{path}/request-return", {"reason": "Dark.", "lines": [lamp]}).expect(200)
+    sam.api.post(f"{path}/approve-return").expect(200)
+    sam.api.post(f"{path}/receive-return", {"restock": True}).expect(200)
+    assert notice(sam, "order.placed")["subject"] == "Sold: Tent + 1 more"
+    assert notice(sam, "order.return_requested")["subject"] == "Return requested: Lamp"
+    assert notice(sam, "order.refund_requested")["subject"] == "Refund for “Lamp”"
+    assert "for “Lamp”" in notice(bea, "refund.succeeded")["text"]
+
+
 def test_a_decided_dispute_is_one_notice_with_its_outcome(market):
     sam, bea = market.seller(), market.person()
     order = sam.ship(bea.buy(sam.sell(title="Tent")))
