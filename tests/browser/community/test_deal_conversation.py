@@ -56,6 +56,7 @@ def test_a_deal_runs_live_in_one_conversation(market, browse):
     button(bea, "Write to Sam").click()
     expect(bea).to_have_url(f"/messages/{room['id']}")
     bea.reload()
+    expect(bea.get_by_role("link", name="Tent €40.00 · Shipped")).to_be_visible()
     expect(bea.get_by_role("textbox", name="Message")).to_have_value("Half a thou")
 
     sam.goto("/notifications")
