@@ -10,6 +10,7 @@
 #include "base/check.hpp"
 #include "gateway/api/catalog/imports/picture_downloader.hpp"
 #include "gateway/api/catalog/picture_decoder.hpp"
+#include "gateway/api/community/notice_lookup.hpp"
 #include "gateway/api/live/live_messages.hpp"
 #include "gateway/api/live/live_session.hpp"
 #include "gateway/api/money/books_watch.hpp"
@@ -135,6 +136,10 @@ push_sink& gateway::pushes() { return parts_->pushes; }
 std::unique_ptr<external_port> gateway::make_picture_download_port(
     decltype(gateway_ports::fetch) fetch) {
   return make_picture_downloader(parts_->shared.first_loop(), std::move(fetch));
+}
+
+fact_finder gateway::make_fact_finder() {
+  return resalehub::make_fact_finder(parts_->shared.first_loop());
 }
 
 void gateway::start() {

@@ -8,6 +8,7 @@
 
 #include "actors/runtime/request.hpp"
 #include "config/metric.hpp"
+#include "gateway/api/shared/message_facts.hpp"
 #include "gateway/auth/secrets.hpp"
 #include "gateway/routing/gateway_options.hpp"
 #include "gateway/routing/loop_state.hpp"
@@ -32,6 +33,8 @@ class gateway {
   /// Returns the port through which imports get their pictures. `fetch` is `async_client::send` of
   /// a client for the addresses of customers. Do not call the port after the gateway has gone.
   std::unique_ptr<external_port> make_picture_download_port(decltype(gateway_ports::fetch) fetch);
+  /// Returns the lookup for the drivers of messages. Do not call it after the gateway has gone.
+  fact_finder make_fact_finder();
 
   /// Starts the work at intervals: it checks whether the sessions of live connections still exist,
   /// stores the searches that found nothing, and compares the books with the payment provider.
