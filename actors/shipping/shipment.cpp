@@ -39,12 +39,9 @@ bool merge_scan(std::vector<scan>& scans, const scan& added) {
   return true;
 }
 
-/// A carrier also reports the end of the way back as `delivered`, so the return counts first.
+/// From the first scan on, the events set the phase themselves.
 phase phase_of(const state& s) {
-  if (s.id.is_none()) return phase::absent;
-  if (has_scan(s.scans, scan_kind::returned_to_sender)) return phase::returned;
-  if (has_scan(s.scans, scan_kind::delivered)) return phase::delivered;
-  if (!s.scans.empty()) return s.phase == phase::lost ? phase::lost : phase::in_transit;
+  if (s.id.is_none() || !s.scans.empty()) return s.phase;
   if (s.is_voided) return phase::voided;
   // With a rate, the purchase is in the outbox and may succeed.
   if (s.is_void_wanted) return s.rate ? phase::voiding : phase::voided;
@@ -80,9 +77,11 @@ void apply_event(state& s, const refused& e) {
 void apply_event(state& s, const scanned& e) {
   merge_scan(s.scans, e.scan);
   s.progressed_at = e.at;
-  s.phase = phase::in_transit;
+  if (s.phase != phase::delivered && s.phase != phase::returned) s.phase = phase::in_transit;
   end_trouble(s, trouble::not_voided);
 }
+void apply_event(state& s, const arrived&) { s.phase = phase::delivered; }
+void apply_event(state& s, const sent_back&) { s.phase = phase::returned; }
 void apply_event(state& s, const went_silent&) { s.phase = phase::lost; }
 void apply_event(state& s, const void_requested& e) {
   s.is_void_wanted = true;
@@ -117,30 +116,23 @@ constexpr auto table = make_state_machine<phase>({
     {phase::absent, action<requested>, role::system, phase::voided},
     {phase::buying, action<bought>, role::system, phase::ready},
     {phase::buying, action<refused>, role::system, phase::failed},
-    {phase::buying, action<void_requested>, role::system, phase::voiding},
+    {phase::buying, action<void_label>, role::saga, phase::voiding},
+    // Before there is a rate, nothing was ordered.
     {phase::buying, action<void_requested>, role::system, phase::voided},
     {phase::failed, action<buy>, role::saga, phase::buying},
-    {phase::failed, action<void_requested>, role::system, phase::voided},
-    {phase::ready, action<void_requested>, role::system, phase::voiding},
+    {phase::failed, action<void_label>, role::saga, phase::voided},
+    {phase::ready, action<void_label>, role::saga, phase::voiding},
     {phase::ready, action<voided>, role::system, phase::voided},
     {phase::ready, action<scanned>, role::system, phase::in_transit},
-    {phase::ready, action<scanned>, role::system, phase::delivered},
-    {phase::ready, action<scanned>, role::system, phase::returned},
     {phase::in_transit, action<went_silent>, role::system, phase::lost},
-    {phase::in_transit, action<scanned>, role::system, phase::delivered},
-    {phase::in_transit, action<scanned>, role::system, phase::returned},
-    {phase::delivered, action<scanned>, role::system, phase::returned},
+    {phase::in_transit, action<arrived>, role::system, phase::delivered},
+    {phase::in_transit, action<sent_back>, role::system, phase::returned},
+    {phase::delivered, action<sent_back>, role::system, phase::returned},
     {phase::lost, action<scanned>, role::system, phase::in_transit},
-    {phase::lost, action<scanned>, role::system, phase::delivered},
-    {phase::lost, action<scanned>, role::system, phase::returned},
     {phase::voiding, action<refused>, role::system, phase::voided},
     {phase::voiding, action<voided>, role::system, phase::voided},
     {phase::voiding, action<scanned>, role::system, phase::in_transit},
-    {phase::voiding, action<scanned>, role::system, phase::delivered},
-    {phase::voiding, action<scanned>, role::system, phase::returned},
     {phase::voided, action<scanned>, role::system, phase::in_transit},
-    {phase::voided, action<scanned>, role::system, phase::delivered},
-    {phase::voided, action<scanned>, role::system, phase::returned},
 });
 
 using shipment_draft = decision_draft<state, event, apply>;
@@ -215,6 +207,7 @@ void record_refusal(shipment_draft& d, const carrier_port::outcome& outcome) {
 void record_scans(shipment_draft& d, const std::vector<scan>& reported) {
   auto all = d.s.scans;
   for (const auto& one : reported) merge_scan(all, one);
+  // A carrier also reports the end of the way back as `delivered`, so the return counts first.
   const bool has_returned = has_scan(all, scan_kind::returned_to_sender);
   auto current = all.empty() ? scan_kind::accepted : all.back().kind;
   if (has_scan(all, scan_kind::delivered)) current = scan_kind::delivered;
@@ -224,6 +217,8 @@ void record_scans(shipment_draft& d, const std::vector<scan>& reported) {
       d.add(scanned{.scan = one,
                     .at = d.ctx.now,
                     .is_news = one.kind == current && !has_scan(d.s.scans, one.kind)});
+  if (has_returned && d.s.phase != phase::returned) d.add(sent_back{});
+  if (current == scan_kind::delivered && d.s.phase != phase::delivered) d.add(arrived{});
 }
 
 /// Every part of a report only adds to the state, so a report that is overtaken does no harm.

@@ -126,6 +126,8 @@ struct scanned {
   instant at;
   bool is_news = false;  ///< the first of its kind, and not outdated by another scan
 };
+struct arrived {};
+struct sent_back {};
 struct went_silent {};
 struct void_requested {
   instant at;
@@ -136,8 +138,9 @@ struct trouble_raised {
   shipment::trouble trouble;
 };
 struct trouble_dismissed {};
-using event = std::variant<requested, rated, bought, refused, scanned, went_silent, void_requested,
-                           void_accepted, voided, trouble_raised, trouble_dismissed>;
+using event =
+    std::variant<requested, rated, bought, refused, scanned, went_silent, void_requested,
+                 void_accepted, voided, trouble_raised, trouble_dismissed, arrived, sent_back>;
 RESALEHUB_DESCRIBE(requested, id, details, attempt, at)
 RESALEHUB_DESCRIBE(rated, rate)
 RESALEHUB_DESCRIBE(bought, label)

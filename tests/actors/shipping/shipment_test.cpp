@@ -221,11 +221,12 @@ TEST_CASE("a shipment follows its transition table", "[shipment]") {
 
 TEST_CASE("golden bytes of shipment events decode", "[shipment]") {
   check_golden<event>(
-      "shipment", {requested{self, lamp, 1, noon}, rated{cheapest},
-                   bought{{"ref", "0034", "https://example.com", noon}},
-                   refused{{no_contract.reason, "no contract"}},
-                   scanned{{delivered, noon}, noon, true}, went_silent{}, void_requested{noon},
-                   void_accepted{}, voided{}, trouble_raised{trouble::lost}, trouble_dismissed{}});
+      "shipment",
+      {requested{self, lamp, 1, noon}, rated{cheapest},
+       bought{{"ref", "0034", "https://example.com", noon}},
+       refused{{no_contract.reason, "no contract"}}, scanned{{delivered, noon}, noon, true},
+       went_silent{}, void_requested{noon}, void_accepted{}, voided{},
+       trouble_raised{trouble::lost}, trouble_dismissed{}, arrived{}, sent_back{}});
 }
 
 }  // namespace resalehub::shipment
