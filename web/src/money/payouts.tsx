@@ -146,7 +146,7 @@ function PayoutItems({ id }: { id: string }) {
             ) : source_id.startsWith('bal_') ? (
               t[amount.amount > 0 ? 'writtenOff' : 'advertising']
             ) : (
-              t.earlierPayout
+              t[source_id.startsWith('shp_') ? 'postage' : 'earlierPayout']
             )}
           </span>
           {formatMoney(amount)}

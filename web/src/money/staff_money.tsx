@@ -95,7 +95,8 @@ const sumNames = ['balance', 'pending', 'owed', 'income', 'provider_fees', 'with
 
 function Sums({ sums }: { sums: Schemas['books_currency_view'] }) {
   const t = useToolTexts().books.sums;
-  const names = [...sumNames, ...(sums.unlisted ? (['unlisted'] as const) : []), 'withdrawable' as const];
+  const unlessZero = (['postage', 'carrier_charges', 'unlisted'] as const).filter((name) => sums[name]);
+  const names = [...sumNames, ...unlessZero, 'withdrawable' as const];
   return (
     <dl className="summary totals">
       {names.map((name) => (
