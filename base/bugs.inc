@@ -65,3 +65,5 @@ RESALEHUB_BUG(fee_posted_twice, "each comparison of the books posts all fees of 
 RESALEHUB_BUG(immediate_capture_kept, "money that the provider reports in its answer to a cancellation is not refunded")
 RESALEHUB_BUG(transfer_repeated, "a payout that has waited for its transfer to arrive makes the transfer again")
 RESALEHUB_BUG(earning_claimed_twice, "a payout leaves the earnings that it claims in the balance")
+RESALEHUB_BUG(bundle_partly_reserved, "an offer keeps the other items of a bundle when one cannot be reserved")
+RESALEHUB_BUG(label_bought_twice, "a shipment that has waited for its label orders it again with a new key")

@@ -87,6 +87,12 @@ groups:
         annotations:
           summary: A payout has failed, or has waited ten days for money at the provider.
           action: GET /admin/payouts/stuck lists each with its cause.
+      - alert: ShipmentsStuck
+        expr: max(resalehub_shipments_stuck) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: The carrier has refused a label or does not answer, has not voided one, or has lost a parcel.
+          action: GET /admin/shipments/stuck lists each with its cause.
       - alert: DiskAlmostFull
         expr: resalehub_disk_space_level > 0
         labels: { severity: critical }

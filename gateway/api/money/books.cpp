@@ -128,7 +128,7 @@ api_resource book_routes() {
       .example_values = R"({
         "source_id": "pay_VF413HFM8DKN4HV8VW6KXXS31Z5N3", "owner_id": null, "currency": "EUR",
         "provider": 4500, "payments": 0, "sellers": 4275, "payouts": 0, "commission": 225,
-        "provider_fees": 0, "owner": 0,
+        "provider_fees": 0, "owner": 0, "postage_held": 0, "postage": 0, "carrier": 0,
         "violations": [], "in_flight": []
       })",
       .routes = {

@@ -6,6 +6,7 @@
 #include "actors/money/books_comparison.hpp"
 #include "actors/money/payment.hpp"
 #include "actors/money/payout.hpp"
+#include "actors/shipping/shipment.hpp"
 #include "base/log.hpp"
 
 namespace resalehub {
@@ -36,6 +37,14 @@ task<result<books::findings>> find_differences(loop_state& loop) {
     if (failures == books_scan_attempts_max) co_return rows.problem();
     if (rows) compared.add_page(*std::move(rows));
   }
+}
+
+task<void> count_rows_needing_operator(loop_state& loop, std::string_view index, gauge& shown) {
+  scan listed{.index = std::string{index},
+              .limit = counted_payments_max,
+              .deadline = loop.shared.deadline()};
+  const auto rows = co_await loop.entities->scan_index(std::move(listed));
+  if (rows) shown = rows->size();
 }
 
 void show_books_in_metrics(const gateway_services& shared, const books::view& shown) {
@@ -84,16 +93,9 @@ task<result<books::view>> compare_books(loop_state& loop, books::start start) {
 task<void> watch_books(loop_state& loop) {
   const auto& shared = loop.shared;
   if (!shared.settings()->has_payments()) co_return;
-  scan listed{.index = std::string{payment::attention_index},
-              .limit = counted_payments_max,
-              .deadline = shared.deadline()};
-  const auto rows = co_await loop.entities->scan_index(std::move(listed));
-  if (rows) shared.books->payments = rows->size();
-  scan stuck{.index = std::string{payout::stuck_index},
-             .limit = counted_payments_max,
-             .deadline = shared.deadline()};
-  const auto payouts = co_await loop.entities->scan_index(std::move(stuck));
-  if (payouts) shared.books->payouts = payouts->size();
+  co_await count_rows_needing_operator(loop, payment::attention_index, shared.books->payments);
+  co_await count_rows_needing_operator(loop, payout::stuck_index, shared.books->payouts);
+  co_await count_rows_needing_operator(loop, shipment::stuck_index, shared.books->shipments);
   if (!has_provider_books(shared.ports.entities.cluster_format())) co_return;
   const books::start if_due{.interval_ms = *shared.options.set->payments_comparison_interval_ms};
   const auto compared = co_await compare_books(loop, if_due);

@@ -21,6 +21,8 @@ struct books_metrics {
                  "Payments that GET /admin/payments lists, up to 1,000."};
   gauge payouts{all, "resalehub_payouts_stuck",
                 "Payouts that GET /admin/payouts/stuck lists, up to 1,000."};
+  gauge shipments{all, "resalehub_shipments_stuck",
+                  "Shipments that GET /admin/shipments/stuck lists, up to 1,000."};
 };
 
 /// Reads the provider's statement, compares it with the ledger, and returns the result. Fails with

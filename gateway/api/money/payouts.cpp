@@ -305,8 +305,9 @@ api_resource payout_routes() {
               {.at = {get, "/v1/payouts/{id}/items"},
                .summary = "Lists the items of a payout, which add up to its amount.",
                .description =
-                   "`source_id` is an order, an earlier payout whose money came back, or your "
-                   "balance: negative for advertising, positive for a debt that was written off.",
+                   "`source_id` is an order, a shipment whose postage you pay, an earlier payout "
+                   "whose money came back, or your balance: negative for advertising, positive for "
+                   "a debt that was written off.",
                .handler = list_payout_items}),
           admin_route({.at = {post, "/admin/payouts/run"},
                        .summary = "Pays out all payable balances without waiting for the schedule.",

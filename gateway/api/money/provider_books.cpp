@@ -75,6 +75,7 @@ api_resource provider_book_routes() {
         "recent_differences": 0, "currency": "EUR", "ledger": 4407, "balance": 4407,
         "available": 4407, "pending": 0, "unlisted": 0, "owed": 4275, "income": 225,
         "provider_fees": 93, "withdrawn": 0, "seller_debts": 0, "withdrawable": 132,
+        "postage": 0, "carrier_charges": 0,
         "from_start": false, "provider_ref": "txn_1",
         "source_id": "pay_VF413HFM8DKN4HV8VW6KXXS31Z5N3"
       })",

@@ -31,6 +31,7 @@ CASES = {
     "BooksNotCompared": ("resalehub_books_compared_timestamp_seconds", "0+60x60", "-200000x60"),
     "PaymentsNeedAttention": ("resalehub_payments_needing_attention", ZERO, ONE),
     "PayoutsStuck": ("resalehub_payouts_stuck", ZERO, ONE),
+    "ShipmentsStuck": ("resalehub_shipments_stuck", ZERO, ONE),
     "MoneyPaused": ("resalehub_money_paused", ZERO, ONE),
     "CertificateExpires": ('resalehub_certificate_days_left{file="n1.pem"}', "21x60", "20x60"),
     "DiskAlmostFull": ("resalehub_disk_space_level", ZERO, ONE),

@@ -137,8 +137,9 @@ void changing_fees::check_paid(const checkout::view& paid) {
   const auto& [wanted, revision] = purchases_.at(paid.id);
   auto expected = -paid.totals.discount.amount;
   std::map<user_id, std::int64_t> shipping;
-  for (const auto& [quote, quantity, card] : wanted.lines) {
-    expected += card->amount * quantity;
+  for (const auto& line : wanted.lines) {
+    const auto& quote = line.listing;
+    expected += line.buyer_price->amount * line.quantity;
     auto& highest = shipping[quote.seller_id];
     highest = std::max(highest, quote.shipping_options.front().price.value.amount);
   }
