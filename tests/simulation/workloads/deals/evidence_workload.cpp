@@ -37,9 +37,9 @@ class evidence_workload final : public client_workload {
   struct kept_deal {
     user_id seller;
     user_id buyer;
-    listing_id listing;
-    picture_id cover;
-    picture_id photo;
+    listing_id listing = {};
+    picture_id cover = {};
+    picture_id photo = {};
     listing::quote quote = {};
     std::vector<order_id> bought = {};  ///< the description of each is its position
     std::deque<deal_step> steps = {};   ///< those that are not known to be done
@@ -68,7 +68,10 @@ class evidence_workload final : public client_workload {
     plan(one, id, owner,
          picture::announce{.source = {id, owner, "image/png", 1, {}},
                            .terms = {.upload_ms = long_time, .unused_ms = long_time}});
-    plan(one, id, gateway_caller, picture::begin_storing{1, {.content_type = "image/jpeg"}});
+    plan(
+        one, id, gateway_caller,
+        picture::begin_storing{1,
+                               {.content_type = "image/jpeg", .files = {}, .perceptual_hash = {}}});
     plan(one, id, gateway_caller, picture::finish{1});
   }
 
