@@ -4,7 +4,6 @@ import { useState } from 'react';
 
 import type { Address } from '../api/types';
 import { addressInOneLine } from '../market/address_format';
-import { addressCountry } from '../market/home_country';
 import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
@@ -35,7 +34,7 @@ export function SenderForm({ onSend }: { onSend: (from: Omit<Address, 'id'>) => 
     return (
       <>
         <p>{t.labels.needsSender}</p>
-        <AddressForm country={addressCountry()} onDone={finishAdding} />
+        <AddressForm onDone={finishAdding} />
       </>
     );
   return (
