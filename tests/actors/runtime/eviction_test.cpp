@@ -21,11 +21,14 @@
 #include "actors/market/presets.hpp"
 #include "actors/money/books.hpp"
 #include "actors/money/payout_account.hpp"
+#include "actors/ports/sandbox_carrier.hpp"
 #include "actors/promotion/campaign.hpp"
+#include "actors/shipping/shipment.hpp"
 #include "actors/staff/approval.hpp"
 #include "actors/staff/moderation_case.hpp"
 #include "actors/staff/rule_book.hpp"
 #include "actors/staff/support_ticket.hpp"
+#include "actors/trade/bundle_discount.hpp"
 #include "actors/trade/departure.hpp"
 #include "actors/trade/offer.hpp"
 #include "actors/trade/order.hpp"
@@ -141,6 +144,7 @@ class random_marketplace {
       wish_and_review(who);
       guess_code(who);
       bargain(who);
+      give_discount_and_send_parcel(who);
       upload_and_moderate(who);
       ask_support(who);
       report_ban_to_bank_account(who);
@@ -272,6 +276,24 @@ class random_marketplace {
     send<review::command>(one.details.id, buyer, one);
   }
 
+  void give_discount_and_send_parcel(const user_id& who) {
+    send<bundle_discount::command>(bundle_discount::derive_id(who), who,
+                                   bundle_discount::replace{{{{2, 10}}}});
+    const order_id order{who.slot, who.unique};
+    const auto id = shipment::derive_id(order, 0);
+    const user::address home{{"Ada"}, {"Quay 5"}, {}, {"24103"}, {"Kiel"}, "DE"};
+    send<shipment::command>(id, order,
+                            shipment::buy{{.order = order,
+                                           .buyer = who,
+                                           .seller = who,
+                                           .buyer_address = home,
+                                           .seller_address = {home},
+                                           .terms = {"small", 1000, 30, 20, 10},
+                                           .currency = ten_euro.currency,
+                                           .silence_ms = std::chrono::days{14}}});
+    send<sandbox_carrier::command>(sandbox_carrier::derive_id(id), gateway_caller,
+                                   sandbox_carrier::play{carrier_port::scan_kind::delivered});
+  }
   void guess_code(const user_id& who) {
     const one_time_code::recipient_id recipient{who.slot, who.unique};
     const one_time_code::code_id id{who.slot, who.unique};

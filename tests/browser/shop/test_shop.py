@@ -312,7 +312,7 @@ def test_list_grows_on_scrolling_and_keeps_its_place(browse, market):
     link(page, "Volume 24").scroll_into_view_if_needed()
     expect(link(page, "Volume")).to_have_count(29)
     link(page, "Volume 29").click()
-    expect(link(page, "Sign in to buy")).to_be_visible()
+    expect(page.get_by_role("button", name="Buy now")).to_be_visible()
     page.go_back()
     expect(link(page, "Volume 29")).to_be_in_viewport()
 

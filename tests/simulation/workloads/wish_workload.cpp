@@ -105,22 +105,22 @@ class wish_workload final : public client_workload {
   }
 
   std::string find_wrong_alert(const user_id& owner, const std::vector<wishlist::item>& items) {
-    std::map<std::string, std::set<std::string>> alerts;  // the values by link
+    std::map<std::string, std::set<std::string>> alerts;  // the prices by link
     for (const auto& row : read_rows(inbox::notifications_index(owner), owner.slot))
       if (inbox::notification one{};
-          unpack(row.value, one) && one.notice.name == "wishlist.cheaper" &&
-          !alerts[one.notice.link]
-               .insert(json_of_any_format<messaging::notice_values>(one.notice.values).text)
-               .second)
-        return to_text(owner) + " has an alert twice";
+          unpack(row.value, one) && one.notice.name == "wishlist.cheaper") {
+        const auto told = decode_any_format<messaging::notice_fields>(one.notice.values);
+        if (!told || !told->amount || told->title != "A thing") return "an alert is incomplete";
+        if (!alerts[one.notice.link].insert(to_json(*told->amount)).second)
+          return to_text(owner) + " has an alert twice";
+      }
     for (const auto& item : items) {
       listing::quote now{};
       if (!unpack(read_bytes(query_of<listing::query>(item.listing_id, {}, listing::read_quote{})),
                   now))
         return "a listing cannot be read";
-      const auto values = R"({"amount":)" + to_json(now.unit_price) + R"(,"title":"A thing"})";
       if (now.unit_price != item.added_price &&
-          !alerts["/listings/" + to_text(item.listing_id)].contains(values))
+          !alerts["/listings/" + to_text(item.listing_id)].contains(to_json(now.unit_price)))
         return to_text(owner) + " has not learnt the price of " + to_text(item.listing_id);
     }
     return {};
