@@ -13,14 +13,17 @@ function holdBack(event: Event) {
   heldBack.add(event.target!);
 }
 
-function release() {
+function sendHeldBack() {
+  const fields = [...heldBack];
+  heldBack.clear();
+  for (const field of fields) field.dispatchEvent(new Event('change'));
+}
+
+/** A click has its target already. It may submit a form, whose refusal a later `change` would remove. */
+function release({ type }: Event) {
   isPressing = false;
-  // After the click, which follows `mouseup` at once.
-  setTimeout(() => {
-    const fields = [...heldBack];
-    heldBack.clear();
-    for (const field of fields) field.dispatchEvent(new Event('change'));
-  });
+  if (type === 'click') sendHeldBack();
+  else setTimeout(sendHeldBack); // after the click, if one follows
 }
 
 // A finger causes the events of the mouse after it has left the screen.
