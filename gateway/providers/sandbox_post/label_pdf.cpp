@@ -189,8 +189,8 @@ std::string to_pdf(const std::string& page) {
   for (const auto& glyph : further_glyphs) differences.append(" /").append(glyph.second);
   const std::string objects[] = {
       "<</Type /Catalog /Pages 2 0 R>>", "<</Type /Pages /Kids [3 0 R] /Count 1>>",
-      "<</Type /Page /Parent 2 0 R /MediaBox [0 0 297.6 419.5] /Contents 4 0 R "
-      "/Resources <</Font <</F 5 0 R>>>>>>",
+      ("<</Type /Page /Parent 2 0 R /MediaBox [0 0 297.6 419.5] /Contents 4 0 R "
+       "/Resources <</Font <</F 5 0 R>>>>>>"),
       "<</Length " + std::to_string(page.size()) + ">>\nstream\n" + page + "\nendstream",
       "<</Type /Font /Subtype /Type1 /BaseFont /Courier-Bold /Encoding "
       "<</BaseEncoding /WinAnsiEncoding /Differences [1" +

@@ -95,8 +95,8 @@ def list_bicycle(page, title, frame_height):
     field(page, FRENCH["sell.name"]).fill(title)
     page.get_by_role("button", name=FRENCH["sell.category"]).click()
     page.get_by_role("option", name="Vélos de route").click()
-    fill(page, {"Hauteur du cadre (cm)": frame_height, f"{FRENCH['sell.price']} (EUR)": "400",
-                FRENCH["shipping.methods.pickup"]: "0"})
+    fill(page, {"Hauteur du cadre (cm)": frame_height, f"{FRENCH['sell.price']} (EUR)": "400"})
+    page.get_by_role("radio", name=FRENCH["delivery.pickupOnly"]).check()
     assert_own_name_only(page)
     button(page, FRENCH["sell.publish"]).click()
     expect(page.get_by_text(FRENCH["sell.published"])).to_be_visible()
