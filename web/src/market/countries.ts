@@ -23,3 +23,8 @@ export function countryChoices(codes: string[]) {
   const { compare } = new Intl.Collator(currentLanguage());
   return codes.map((id) => ({ id, name: countryName(id) })).sort((one, other) => compare(one.name, other.name));
 }
+
+/** Older browsers have the property in place of the method, and some have neither. */
+type LocaleWithZones = Intl.Locale & { getTimeZones?: () => string[] | undefined; timeZones?: string[] };
+
+export const timeZonesOf = (locale: LocaleWithZones) => locale.getTimeZones?.() ?? locale.timeZones ?? [];

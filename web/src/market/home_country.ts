@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 
 import { api, bodyOf } from '../api/client';
 import { queryClient, useMe } from '../api/queries';
-import { offeredCountries } from './countries';
+import { offeredCountries, timeZonesOf } from './countries';
 
 const storageKey = 'delivery.country';
 
@@ -11,11 +11,6 @@ export const addressesQuery = {
   queryKey: ['addresses'],
   queryFn: async () => (await bodyOf(api.GET('/v1/me/addresses'))).data,
 };
-
-/** Older browsers have the property in place of the method, and some have neither. */
-type LocaleWithZones = Intl.Locale & { getTimeZones?: () => string[] | undefined; timeZones?: string[] };
-
-export const timeZonesOf = (locale: LocaleWithZones) => locale.getTimeZones?.() ?? locale.timeZones ?? [];
 
 let guessed: (string | undefined)[] | undefined;
 

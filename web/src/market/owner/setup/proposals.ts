@@ -1,6 +1,6 @@
 /** Proposes a language, a currency and a time zone for a market in a country. */
 import { builtInLanguages } from '../../../texts/built_in';
-import { timeZonesOf } from '../../home_country';
+import { timeZonesOf } from '../../countries';
 
 /** The countries of each currency. Browsers know a country's language and time zones, but not its money. */
 const countriesByCurrency = `
