@@ -100,6 +100,8 @@ bool fuzz_message_pack(std::string_view input) {
         "a truncated value is refused");
   const auto bytes = packed(value);
   check(unpack(bytes, again) && packed(again) == bytes, "a value is unpacked as it was packed");
+  check(unpack(to_compact_form(bytes), again) && packed(again) == bytes,
+        "the compact form keeps a value");
   check(is_one_packed_value(bytes), "a version that does not know a value can skip it");
   check(message_pack_as_json(bytes).has_value(), "every packed value can be shown as JSON");
   return true;
@@ -110,6 +112,8 @@ bool fuzz_message_pack_json(std::string_view input) {
     check(input.ends_with(parts->second), "the members are the end of a variant");
   const auto json = message_pack_as_json(input);
   if (!json) return false;
+  std::string expanded;
+  check(expand_compact_form(input, expanded), "a value that can be shown can be expanded");
   check(is_one_packed_value(input), "a value that can be shown can be skipped");
   // A MessagePack map may repeat a key.
   const auto parsed = json_text::parse(*json);
