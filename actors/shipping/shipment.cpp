@@ -265,8 +265,10 @@ void take_label(shipment_draft& d, const carrier_port::outcome& outcome) {
                 .tracking_url = report->tracking_url,
                 .bought_at = d.ctx.now}});
   record_report(d, *report);
-  if (needs_cancellation(d.s)) cancel_at_carrier(d);
-  else continue_polling(d);
+  if (needs_cancellation(d.s)) return cancel_at_carrier(d);
+  // An answer with scans is late. The webhook of a further scan may have found no label to read.
+  if (report->scans.empty()) continue_polling(d);
+  else read_scans(d);
 }
 
 void take_status(shipment_draft& d, const carrier_port::outcome& outcome, bool is_cancellation) {

@@ -168,6 +168,8 @@ TEST_CASE("a shipment asks the carrier by itself, and notices a lost parcel", "[
   CHECK(ordering().when(self, poll{}).state().trouble == trouble::no_answer);
   CHECK(call_of(ready().when(webhook, psp::refresh{})) == "read");
   CHECK(call_of(ready().when(self, poll{})) == "read");
+  const auto late_label = answer_to("label/1", report({{delivered, noon}}));
+  CHECK(call_of(ordering().after(webhook, psp::refresh{}).when(self, late_label)) == "read");
   CHECK(ready().when(self, news({})).effects<set_timer>().at(0).at == noon + hours{6});
   CHECK(ready().when(self, news({{delivered, noon}})).effects<set_timer>().empty());
   CHECK(ready().at(noon + days{112}).when(self, news({})).effects<set_timer>().empty());
