@@ -157,7 +157,7 @@ def test_a_bundle_is_bargained_sent_and_returned_in_part(browse, market):
     return_scarf(ada, sam)
 
     # The scarf was a fifth of the bundle, and the seller pays for its way back.
-    expect(ada.get_by_role("log")).to_contain_text("€8.40")
+    expect(ada.get_by_role("log")).to_contain_text("Refund started: €8.40")
     show(ada, "17-refund")
     for page, step in (ada, "18-order"), (sam, "19-sale"):
         link(page, "See the order").tap()
