@@ -1,5 +1,5 @@
 #pragma once
-/// What things have sold for. A listing notes the price of the sale that takes its last piece, and
+/// The prices of past sales. A listing notes the price of the sale that takes its last piece, and
 /// then has a row in the index of its category instead of its search document. So a listing counts
 /// once however much stock it had, and other purchases write nothing. The row goes when the listing
 /// is on sale again, hidden or removed. Pure functions, any thread.

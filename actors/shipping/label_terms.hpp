@@ -1,5 +1,5 @@
 #pragma once
-/// What a label needs besides the two addresses. The checkout freezes it in an order that can get a
+/// A parcel's measures and pick-up point. The checkout copies them into an order that can get a
 /// label, so a later change of the delivery table does not affect it. Values, any thread.
 
 #include <cstdint>

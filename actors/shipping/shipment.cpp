@@ -221,7 +221,7 @@ void record_scans(shipment_draft& d, const std::vector<scan>& reported) {
   if (current == scan_kind::delivered && d.s.phase != phase::delivered) d.add(arrived{});
 }
 
-/// Every part of a report only adds to the state, so a report that is overtaken does no harm.
+/// Adds the carrier's report to the state. It removes nothing, so reports may come in any order.
 void record_report(shipment_draft& d, const carrier_port::label_report& report) {
   using enum carrier_port::label_status;
   const auto& s = d.s;

@@ -151,7 +151,7 @@ std::optional<problem> check_bundle(const subject& about, const context& ctx) {
   });
 }
 
-/// Nobody could pay for a bundle that cannot be delivered, although it would reserve its stock.
+/// Refuses a bundle that cannot be delivered: it would reserve stock that nobody can buy.
 std::optional<problem> check_bundle_delivery(const subject& about, const context& ctx) {
   std::vector<delivery_item> items;
   for (const auto& one : items_of(about))

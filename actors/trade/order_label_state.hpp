@@ -67,7 +67,7 @@ struct labels_view {
   std::optional<label_view> outbound = {};
   std::optional<label_view> return_ = {};  ///< of the latest return
   money withheld;                          ///< from the buyer's refunds, for return labels
-  /// What labels take from the earning, and what that does not cover. The buyer sees neither.
+  /// The postage paid from the earning, and from the seller's balance. Hidden from the buyer.
   std::optional<money> postage = {};
   std::optional<money> from_balance = {};
 };

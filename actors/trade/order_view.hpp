@@ -1,5 +1,5 @@
 #pragma once
-/// What the buyer, the seller and staff see of an order. Pure functions for order.cpp.
+/// Builds the view of an order for its buyer, its seller or staff. Pure functions for order.cpp.
 
 #include "actors/trade/order.hpp"
 

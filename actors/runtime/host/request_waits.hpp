@@ -1,5 +1,5 @@
 #pragma once
-/// What a request waits for in the entity host, and how long. Any thread.
+/// The deadline of internal requests, and the check that an entity needs the settings. Any thread.
 
 #include "actors/entity/entity.hpp"
 #include "actors/runtime/host_ports.hpp"

@@ -1,5 +1,5 @@
 #pragma once
-/// What an order keeps besides its amounts: the items as they were sold, the photos of a return,
+/// Reads the records of an order: the items as they were sold, the photos of a return,
 /// and the seller's address for returns. For the routes of orders and disputes; call the coroutines
 /// on the request's loop.
 

@@ -53,7 +53,7 @@ struct api_response {
   bool is_refusal() const { return status >= 400; }
 };
 
-/// What all calls share. Any thread may use it.
+/// The options, HTTP client and rate limits of all calls to Sendcloud. Any thread may use it.
 struct connection {
   connection(const options& given, const provider_parts& given_parts);
 
