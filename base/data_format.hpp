@@ -61,6 +61,16 @@ constexpr bool has_bundles(std::uint32_t format) { return format >= 7; }
 constexpr bool has_deal_threads(std::uint32_t format) { return format >= 7; }
 /// Listings may keep what they were when sold, and returns and disputes may have photos.
 constexpr bool has_kept_sales(std::uint32_t format) { return format >= 7; }
+/// Partitions may keep totals and the rows of the staff's lists, and staff may question disputes.
+constexpr bool has_office(std::uint32_t format) { return format >= 7; }
+/// The market may issue invoices and credit notes for its fees.
+constexpr bool has_invoices(std::uint32_t format) { return format >= 7; }
+/// A seller may be private or a business, and a buyer may withdraw from a business's sale.
+constexpr bool has_seller_kinds(std::uint32_t format) { return format >= 7; }
+/// Visitors may send notices and tickets, and restrictions may have statements of reasons.
+constexpr bool has_notices(std::uint32_t format) { return format >= 7; }
+/// Sellers may have tax records, and payouts may wait for them.
+constexpr bool has_tax_records(std::uint32_t format) { return format >= 7; }
 
 /// Returns a problem if the cluster's format is older than `needed`.
 inline std::optional<problem> require_format(std::uint32_t cluster_format, std::uint32_t needed) {
