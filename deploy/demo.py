@@ -5,7 +5,8 @@
 
 The texts are in the folder demo/. All requests have fixed idempotency keys, so a run continues where
 an interrupted one ended. The last request creates the account of a visitor: if it exists, the shop
-is full and nothing is sent.
+is full and nothing is sent. If PROGRAM gets a new data directory, the shop also has a past
+(demo_history.py).
 """
 
 import collections
@@ -13,11 +14,15 @@ import concurrent.futures
 import contextlib
 import csv
 import http.client
+import json
+import os
 import pathlib
 import re
+import shutil
 import signal
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 import tomllib
@@ -37,6 +42,8 @@ else:
     DRAWINGS = HERE.parent / "web" / "public" / "pictures"
     sys.path.insert(0, str(HERE.parent / "tests" / "process"))
 
+import demo_history  # noqa: E402
+from harness import past  # noqa: E402
 from harness.client import Client  # noqa: E402
 from harness.codes import Mailbox  # noqa: E402
 from harness.pictures import description, encode, send_file  # noqa: E402
@@ -61,6 +68,10 @@ DONE = (200, 201, 409)  # 409: an interrupted run has taken this step
 OPTIONS = {"log.requests": "false", "limits.signup_per_min": 1000, "limits.login_per_min": 1000,
            "limits.rooms_per_h": 1000, "limits.messages_per_min": 1000,
            "limits.requests_per_s": 10_000}
+PAST_OPTIONS = OPTIONS | past.OPTIONS | {"auth.refresh_ms": 100 * 86_400_000}
+# With any other option, a node may reach a service that has the real time.
+HARMLESS_OPTIONS = ("data_dir", "http.address", "http.port", "admin.address", "admin.port",
+                    "links.port", "log.", "limits.", "auth.argon2_")
 
 
 def read_toml(name):
@@ -125,6 +136,7 @@ class Shop:
     def __init__(self, address):
         self.address = address
         self.tokens = {}
+        self.refresh_tokens = {}
         self.addresses = {}
         self.listings = {}  # by title
         self.threads = threading.local()  # each thread has a connection of its own
@@ -137,9 +149,22 @@ class Shop:
         client.token = self.tokens.get(person)
         while True:
             response = client.call(method, path, body, key=key and quote(f"demo: {key}"), **more)
-            if response.status != 429:
+            if response.status == 401 and person in self.refresh_tokens:
+                client.token = self.refresh(person)
+            elif response.status == 429:
+                time.sleep(int(response.field("Retry-After")))
+            else:
                 return response.expect(*statuses)
-            time.sleep(int(response.field("Retry-After")))
+
+    def refresh(self, person: str) -> str:
+        session = self.post(None, "/v1/auth/refresh",
+                            {"refresh_token": self.refresh_tokens[person]})
+        self.use_session(person, session)
+        return session["access_token"]
+
+    def use_session(self, person: str, session: dict[str, str]) -> None:
+        self.tokens[person] = session["access_token"]
+        self.refresh_tokens[person] = session["refresh_token"]
 
     def post(self, person, path, body=None, **more):
         return self.send(person, "POST", path, body, **more)
@@ -147,9 +172,10 @@ class Shop:
     def sign_in(self, name, statuses=(200,)):
         """Returns whether there is such an account."""
         login = {"email": f"{name}@demo.example", "password": PASSWORD}
-        self.tokens[name] = self.post(None, "/v1/auth/login", login,
-                                      statuses=statuses).get("access_token")
-        return self.tokens[name] is not None
+        session = self.post(None, "/v1/auth/login", login, statuses=statuses)
+        if "access_token" in session:
+            self.use_session(name, session)
+        return name in self.tokens
 
     def sign_up(self, name, display_name):
         account = {"email": f"{name}@demo.example", "password": PASSWORD,
@@ -218,7 +244,8 @@ class Shop:
         send_file(self.address, started, file)
         return self.post(person, f"/v1/uploads/{started['upload_id']}/complete")["id"]
 
-    def sell(self, row):
+    def publish(self, row: dict, key: str) -> str:
+        """Returns the id of the listing."""
         body = {name: row[name] for name in ("title", "category", "condition")} | {
             "description": row["description"].replace("\\n", "\n"),
             "price": money(row["price"]), "quantity": int(row["quantity"]),
@@ -227,9 +254,12 @@ class Shop:
             body |= tomllib.loads(f"fields = {{{row['fields']}}}")
         if row["place"] == 0 and row["category"] in PICTURED:
             body["images"] = [self.upload(row["seller"], row["category"], view) for view in VIEWS]
-        listing = self.post(row["seller"], "/v1/listings", body, key=row["title"])
-        self.listings[row["title"]] = listing["id"], row["seller"]
+        listing = self.post(row["seller"], "/v1/listings", body, key=key)
         self.post(row["seller"], f"/v1/listings/{listing['id']}/publish", statuses=DONE)
+        return listing["id"]
+
+    def sell(self, row):
+        self.listings[row["title"]] = self.publish(row, key=row["title"]), row["seller"]
 
     def buy(self, buyer, listing, quantity=1, status="paid", reviews=()):
         """Places an order and takes it to this status. A buyer without an address picks it up."""
@@ -269,7 +299,7 @@ class Shop:
         body = {"listing_ids": [listing_id], "bid": money("0.20"), "budget": money("15")}
         campaign = self.post(seller, "/v1/campaigns", body, key=listing)
         self.post(seller, f"/v1/campaigns/{campaign['id']}/start", statuses=DONE)
-        for number, person in enumerate(self.tokens):
+        for number, person in enumerate([None, *self.tokens]):
             token = self.send(person, "GET", "/v1/search?sponsored=true")["hits"][0]["ad_token"]
             if token:
                 self.post(person, "/v1/ads/events", {"token": token, "type": "impression"})
@@ -280,7 +310,7 @@ class Shop:
         for page, text in read_toml("legal.toml").items():
             self.post("admin", "/v1/admin/legal",
                       {"page": page, "text": text, "requires_consent": page == "terms"}, key=page)
-        for person in filter(self.tokens.get, self.tokens):
+        for person in self.tokens:
             self.post(person, "/v1/me/consents", {"page": "terms", "revision": 1})
 
     def wish(self, person, listings, searches, follows):
@@ -333,47 +363,57 @@ class Shop:
                 self.send(person, "PUT", f"{path}/read", {"seq": len(lines)})
 
 
+def stock(shop: Shop, admin: str | None, clock: past.PastClock | None = None) -> None:
+    """With the node's clock, the shop grows over many days."""
+    people = read_toml("people.toml")
+    listings = read_listings()
+    with concurrent.futures.ThreadPoolExecutor(CONNECTIONS) as threads:
+
+        def for_all(function, rows):
+            """Calls the function for all rows, starting in their order."""
+            list(threads.map(lambda row: function(**row), rows))
+
+        list(threads.map(shop.sign_up, *zip(*people["people"].items())))
+        if admin and shop.hire(admin, *OWNER):
+            shop.set_up_market()
+            shop.load_places()
+        list(threads.map(shop.add_address, *zip(*people["addresses"].items())))
+        list(threads.map(lambda name: shop.post(name, "/v1/me/seller", {}),
+                         {row["seller"] for row in listings}))
+        if admin and clock and shop.has_owner():
+            demo_history.History(shop, admin, clock).live(listings)
+            for person in list(shop.tokens):
+                shop.refresh(person)  # now, so that no two threads do it at once
+        else:
+            list(threads.map(shop.sell, listings))
+        for_all(shop.ask, people["questions"])
+        for_all(shop.offer, people["offers"])
+        for_all(shop.wish, people["wishes"])
+    shop.post("aino", "/v1/me/seller/coupons", COUPON, statuses=DONE)
+    shop.send("aino", "PUT", "/v1/me/avatar", {"image": shop.upload("aino", "garden", VIEWS[0])})
+    for order in people["orders"]:
+        shop.buy(**order)
+    for line in people["carts"]:
+        shop.add_to_cart(**line)
+    for conversation in people["conversations"]:
+        shop.talk(**conversation)
+    shop.advertise("Blue city bike, 7 gears")
+    if shop.has_owner():
+        for person in STAFF:
+            shop.hire(admin, *person)
+        shop.publish_legal_pages()
+        for name in "bao", "chidi", "greta", "jonas", "katrin", "mei":
+            shop.verify_email(admin, name)
+        shop.request_refund("mara")
+        shop.fill_desks()
+    shop.sign_up("visitor", "Visitor")
+
+
 def fill(address, admin=None):
     """Returns whether this run has given the market an owner."""
     shop = Shop(address)
     if not shop.sign_in("visitor", statuses=(200, 401)):
-        people = read_toml("people.toml")
-        listings = read_listings()
-        with concurrent.futures.ThreadPoolExecutor(CONNECTIONS) as threads:
-
-            def for_all(function, rows):
-                """Calls the function for all rows, starting in their order."""
-                list(threads.map(lambda row: function(**row), rows))
-
-            list(threads.map(shop.sign_up, *zip(*people["people"].items())))
-            if admin and shop.hire(admin, *OWNER):
-                shop.set_up_market()
-                shop.load_places()
-            list(threads.map(shop.add_address, *zip(*people["addresses"].items())))
-            list(threads.map(lambda name: shop.post(name, "/v1/me/seller", {}),
-                             {row["seller"] for row in listings}))
-            list(threads.map(shop.sell, listings))
-            for_all(shop.ask, people["questions"])
-            for_all(shop.offer, people["offers"])
-            for_all(shop.wish, people["wishes"])
-        shop.post("aino", "/v1/me/seller/coupons", COUPON, statuses=DONE)
-        shop.send("aino", "PUT", "/v1/me/avatar", {"image": shop.upload("aino", "garden", VIEWS[0])})
-        for order in people["orders"]:
-            shop.buy(**order)
-        for line in people["carts"]:
-            shop.add_to_cart(**line)
-        for conversation in people["conversations"]:
-            shop.talk(**conversation)
-        shop.advertise("Blue city bike, 7 gears")
-        if shop.has_owner():
-            for person in STAFF:
-                shop.hire(admin, *person)
-            shop.publish_legal_pages()
-            for name in "bao", "chidi", "greta", "jonas", "katrin", "mei":
-                shop.verify_email(admin, name)
-            shop.request_refund("mara")
-            shop.fill_desks()
-        shop.sign_up("visitor", "Visitor")
+        stock(shop, admin)
     print(f"""
 The shop is full: http://{address}
   mara@demo.example   buys: has a cart, orders and unread messages
@@ -386,14 +426,14 @@ The shop is full: http://{address}
     return shop.has_owner()
 
 
-def start(program, options):
+def start(program, options, defaults=OPTIONS, output=sys.stdout, **process_options):
     """Returns the process and the addresses that it prints first: public and admin."""
     given = {option.lstrip("-").partition("=")[0].replace("-", "_") for option in options}
-    added = [f"--{name}={value}" for name, value in OPTIONS.items() if name not in given]
+    added = [f"--{name}={value}" for name, value in defaults.items() if name not in given]
     process = subprocess.Popen([program, "serve", *added, *options], stdout=subprocess.PIPE,
-                               text=True)
+                               text=True, **process_options)
     for line in process.stdout:
-        print(line, end="", flush=True)
+        print(line, end="", flush=True, file=output)
         found = re.findall(r"http://(\S+?:\d+)", line)
         if found:
             return process, found[:2]
@@ -411,7 +451,51 @@ def wait_until_ready(address: str) -> None:
     raise TimeoutError("the node is not ready after a minute")
 
 
+def find_new_playground(program: str, options: list[str]) -> pathlib.Path | None:
+    """Returns the data directory if it is empty and the node would use only its sandboxes."""
+    explained = subprocess.run([program, "config", "explain", "--json", *options],
+                               capture_output=True, text=True, check=False)
+    if explained.returncode != 0:
+        return None  # the node will name the cause
+    settings = {one["name"]: one for one in json.loads(explained.stdout)}
+    data = pathlib.Path(settings["data_dir"]["value"])
+    is_plain = all(one["source"] == "default" or name.startswith(HARMLESS_OPTIONS)
+                   for name, one in settings.items())
+    return data if is_plain and not any(data.glob("*")) else None
+
+
+def stock_in_the_past(program: str, options: list[str], data: pathlib.Path) -> None:
+    """Runs a node of its own for that. If it cannot finish, `data` is empty again."""
+    print(f"Trading for {demo_history.DAYS} days; this takes half a minute.", flush=True)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    with tempfile.TemporaryDirectory() as folder, open(f"{folder}/log", "w+") as log:
+        clock = past.PastClock(folder, demo_history.first_day())
+        process = None
+        try:
+            process, addresses = start(program, options, PAST_OPTIONS, log, stderr=log,
+                                       env=os.environ | clock.environment)
+            wait_until_ready(addresses[0])
+            stock(Shop(addresses[0]), addresses[1], clock)
+        except BaseException as error:
+            if process:
+                process.kill()
+                process.wait()
+            for entry in data.glob("*"):
+                shutil.rmtree(entry) if entry.is_dir() else entry.unlink()
+            if isinstance(error, KeyboardInterrupt):
+                sys.exit(0)
+            log.seek(0)
+            sys.exit(f"{''.join(log.readlines()[-5:])}the demo failed: {error}")
+        process.terminate()
+        process.wait()
+
+
 def start_and_fill(program, options):
+    if data := find_new_playground(program, options):
+        if past.find_library():
+            stock_in_the_past(program, options, data)
+        else:
+            print("The shop gets no past, because the package libfaketime is missing.", flush=True)
     process, addresses = start(program, options)
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, lambda *_: process.terminate())

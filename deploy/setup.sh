@@ -36,6 +36,8 @@ CARGO_MINOR_MIN=85
 # Only needed if there is no node, or one that is older than Debian 12's.
 NODE_PACKAGES="nodejs npm"
 NODE_MAJOR_MIN=18
+# Only needed by tests: hledger reads the journal, and libfaketime gives a node a past.
+TEST_PACKAGES="hledger libfaketime"
 # Only needed for tests/browser/.
 BROWSER_PACKAGES="chromium fonts-noto-color-emoji"
 
@@ -118,6 +120,7 @@ install_prism() {
 install_test_packages() {
   local stamp=build/python/packages.stamp log=build/test-packages.log
   local lists=(tests/requirements.txt tests/package-lock.json)
+  install_missing $TEST_PACKAGES
   [ -d tests/node_modules ] && cat "${lists[@]}" | cmp -s - $stamp && return
   install_missing python3-venv
   print_step "installing the packages of the tests"

@@ -46,11 +46,12 @@ def copy_manual(folder: pathlib.Path) -> None:
 
 def copy_demo(folder: pathlib.Path) -> None:
     """Copies the script, its data, and the modules of the tests' API client that it imports."""
-    copy(ROOT / "deploy/demo.py", folder / "demo.py")
+    for script in "demo.py", "demo_history.py":
+        copy(ROOT / "deploy" / script, folder / script)
     copy(ROOT / "deploy/demo", folder / "demo")
     copy(ROOT / "web/public/pictures", folder / "demo/pictures")
     tests = ROOT / "tests/process"
-    finder = modulefinder.ModuleFinder([str(tests)])
+    finder = modulefinder.ModuleFinder([str(tests), str(ROOT / "deploy")])
     finder.run_script(str(ROOT / "deploy/demo.py"))
     for name in finder.modules:
         if name.startswith("harness"):

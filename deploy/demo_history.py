@@ -1,0 +1,182 @@
+"""Gives the demo its past: people join, list, buy, quarrel and get paid, day by day.
+
+The node runs with a clock that this module moves, so deadlines, payouts and invoices follow by
+themselves. The same seed gives the same trade.
+"""
+
+import collections
+import dataclasses
+import datetime
+import functools
+import random
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
+
+from harness.client import Client, fresh_key
+from harness.past import PastClock
+
+if TYPE_CHECKING:
+    from demo import Shop
+
+DAYS = 90
+PRICE_MAX = 250  # euros
+NAMES = """Amira Anton Ben Carla Dario Elif Emil Fatou Finn Hanna Ida Ilya Jana Kofi Lars Leila Lina
+    Malik Marta Nils Nora Omar Paula Rafael Ronja Ruben Selin Theo Vera Yuki Zoe""".split()
+REVIEWS = ("As described, and well packed.", "Quick and friendly.", "All good, thank you.",
+           "A little more worn than I thought, but it works.")
+Row = dict[str, Any]  # a line of listings.tsv
+
+
+@dataclasses.dataclass
+class Sale:
+    buyer: str
+    seller: str
+    listing: str
+    order: str
+
+    @property
+    def path(self) -> str:
+        return f"/v1/orders/{self.order}"
+
+
+def first_day() -> datetime.datetime:
+    return datetime.datetime.now(datetime.UTC) - datetime.timedelta(days=DAYS)
+
+
+class History:
+    def __init__(self, shop: "Shop", admin: str, clock: PastClock) -> None:
+        self.shop = shop
+        self.admin = admin
+        self.operator = Client(admin)
+        self.clock = clock
+        self.chance = random.Random(1)
+        self.day = 0
+        self.agenda: dict[int, list[Callable[[], object]]] = collections.defaultdict(list)
+        self.buyers: list[str] = []
+
+    def after(self, days: int, step: Callable[..., object], *arguments: object) -> None:
+        """Plans a step. One that would fall on today or later is left to the demo's user."""
+        self.agenda[self.day + days].append(functools.partial(step, *arguments))
+
+    def live(self, listings: list[Row]) -> None:
+        """Publishes the listings over all days, in their order. Beside them, their like is sold."""
+        start = first_day()
+        models = [row for row in listings
+                  if " " not in row["price"] and 0 < float(row["price"]) <= PRICE_MAX]
+        sellers = sorted({row["seller"] for row in listings})
+        for seller in sellers:
+            self.open_payout_account(seller)
+        for number, name in enumerate(NAMES):
+            self.after(max(0, number * DAYS // len(NAMES) - 9), self.join, name)
+        for number, row in enumerate(listings):
+            self.after(number * DAYS // len(listings), self.shop.sell, row)
+        # This dispute is still undecided today.
+        self.after(DAYS - 5, lambda: self.buy(models[0], self.list_like(models[0]), self.quarrel))
+
+        for day in range(DAYS):
+            self.day, today = day, start + datetime.timedelta(days=day)
+            self.clock.set(today)
+            busy = 2 + day // 20 + (2 if today.weekday() >= 5 else 0)
+            for _ in range(self.chance.randint(busy // 2, busy + 1)):
+                self.after(0, self.offer, self.chance.choice(models))
+            for step in self.agenda[day]:  # grows while it runs
+                step()
+            self.operator.post("/admin/books/compare", {}).expect(200)  # posts the provider's fees
+        self.clock.set(datetime.datetime.now(datetime.UTC))
+        for seller in sellers:
+            self.read_notifications(seller)
+
+    # -- people ------------------------------------------------------------------------------------
+
+    def open_payout_account(self, seller: str) -> None:
+        self.shop.post(seller, "/v1/me/seller/payout-account")
+        self.shop.send(seller, "PUT", "/v1/sandbox/bank", {"behaviour": "pays"})
+
+    def join(self, display_name: str) -> None:
+        name = display_name.lower()
+        self.shop.sign_up(name, display_name)
+        self.shop.add_address(name, self.shop.addresses["mara"] | {"name": display_name})
+        self.buyers.append(name)
+
+    def read_notifications(self, person: str) -> None:
+        newest = self.shop.send(person, "GET", "/v1/notifications?limit=1")["data"]
+        for one in newest:
+            self.shop.send(person, "PUT", "/v1/notifications/read", {"up_to": one["seq"]})
+
+    # -- a sale ------------------------------------------------------------------------------------
+
+    def choose_end(self) -> Callable[[Sale], None]:
+        ends = {self.receive: 89, self.cancel: 4, self.reduce_price: 4, self.quarrel: 3}
+        return self.chance.choices(list(ends), list(ends.values()))[0]
+
+    def offer(self, model: Row) -> None:
+        """Lists a thing like the model. It is sold soon, or late, or taken back."""
+        days = self.chance.choice((0, 0, 0, 1, 1, 2, 3, 5, 9, 34))
+        if self.day + days >= DAYS:
+            days = 0  # the shop shall show each title once
+        listing = self.list_like(model)
+        if days == 9:
+            self.after(days, self.shop.send, model["seller"], "DELETE", f"/v1/listings/{listing}")
+        else:
+            self.after(days, self.buy, model, listing, self.choose_end())
+
+    def list_like(self, model: Row) -> str:
+        price = f"{max(1, round(float(model['price']) * self.chance.uniform(0.7, 1.1)))}"
+        row = model | {"price": price, "quantity": 1, "place": None}
+        return self.shop.publish(row, key=fresh_key())
+
+    def buy(self, model: Row, listing: str, end: Callable[[Sale], None]) -> None:
+        buyer = self.chance.choice(self.buyers)
+        body = {"listing_id": listing, "quantity": 1, "address": self.shop.addresses[buyer],
+                "complete": {"payment_method": "pm_sandbox_fees"}}
+        paid = self.shop.post(buyer, "/v1/checkouts", body, key=fresh_key())
+        end(Sale(buyer, model["seller"], listing, paid["order_ids"][0]))
+
+    def ship(self, sale: Sale) -> None:
+        order = self.shop.send(sale.buyer, "GET", sale.path)
+        if code := order["fulfilment"]["pickup_code"]:
+            self.shop.post(sale.seller, f"{sale.path}/hand-over", {"code": code})
+        else:
+            self.shop.post(sale.seller, f"{sale.path}/ship", {"carrier": "DHL"})
+
+    def confirm(self, sale: Sale) -> None:
+        self.shop.post(sale.buyer, f"{sale.path}/confirm-receipt", statuses=(200, 409))
+        if self.chance.random() < 0.3:
+            text = self.chance.choice(REVIEWS)
+            review = {"rating": 4 if text == REVIEWS[-1] else 5, "text": text}
+            self.shop.post(sale.buyer, f"{sale.path}/reviews", review, key=fresh_key())
+
+    def receive(self, sale: Sale) -> None:
+        self.after(1, self.ship, sale)
+        self.after(3, self.confirm, sale)
+
+    def cancel(self, sale: Sale) -> None:
+        self.shop.post(sale.buyer, f"{sale.path}/cancel", {})
+        self.shop.send(sale.seller, "DELETE", f"/v1/listings/{sale.listing}")
+
+    def reduce_price(self, sale: Sale) -> None:
+        def refund() -> None:
+            total = self.shop.send(sale.seller, "GET", sale.path)["totals"]["items"]
+            body = {"order_id": sale.order, "amount": total | {"amount": total["amount"] // 4}}
+            self.shop.post(sale.seller, "/v1/refunds", body, key=fresh_key())
+
+        self.receive(sale)
+        self.after(4, refund)
+
+    def quarrel(self, sale: Sale) -> None:
+        def escalate() -> None:
+            claim = {"reason": "damaged", "desired_outcome": "refund_full",
+                     "description": "It has a crack that the listing does not mention."}
+            opened = self.shop.post(sale.buyer, f"{sale.path}/disputes", claim, key=fresh_key())
+            path = f"/disputes/{opened['id']}"
+            self.shop.post(sale.seller, f"/v1{path}/messages",
+                           {"text": "It was whole when it left my hands."})
+            self.shop.post(sale.buyer, f"/v1{path}/escalate", {})
+            self.after(3, decide, path)
+
+        def decide(path: str) -> None:
+            body = {"outcome": self.chance.choice(("refund_full", "release")), "final": True}
+            self.operator.post_with_key(f"/admin{path}/resolve", body).expect(200)
+
+        self.after(1, self.ship, sale)
+        self.after(3, escalate)
