@@ -33,7 +33,7 @@ void append_deflated(std::string& out, z_stream& stream, std::string_view text, 
   stream.avail_out = static_cast<uInt>(out.size() - begin);
   deflate(&stream, flush);
   check(stream.avail_in == 0 && stream.avail_out > 0, "the output of zlib is within its bound");
-  out.resize(out.size() - stream.avail_out);
+  out.erase(out.size() - stream.avail_out);
 }
 
 void append_little_endian_32(std::string& out, std::uint64_t number) {
