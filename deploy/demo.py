@@ -5,8 +5,8 @@
 
 The texts are in the folder demo/. All requests have fixed idempotency keys, so a run continues where
 an interrupted one ended. The last request creates the account of a visitor: if it exists, the shop
-is full and nothing is sent. If PROGRAM gets a new data directory, the shop also has a past
-(demo_history.py).
+is full and nothing is sent. In a checkout, which can build the library that sets a node's clock
+back, a new data directory also gets a past (demo_history.py).
 """
 
 import collections
@@ -35,18 +35,20 @@ except ImportError:
              "On Debian: apt install python3-pil")
 
 HERE = pathlib.Path(__file__).resolve().parent
-if (HERE / "harness").is_dir():  # installed: see debian/shared_files.py
+IS_INSTALLED = (HERE / "harness").is_dir()  # see debian/shared_files.py
+if IS_INSTALLED:
     DRAWINGS = HERE / "demo" / "pictures"
     sys.dont_write_bytecode = True  # removing the package would leave these files behind
 else:
     DRAWINGS = HERE.parent / "web" / "public" / "pictures"
     sys.path.insert(0, str(HERE.parent / "tests" / "process"))
 
+import demo_duties  # noqa: E402
 import demo_history  # noqa: E402
-from harness import past  # noqa: E402
 from harness.client import Client  # noqa: E402
 from harness.codes import Mailbox  # noqa: E402
 from harness.pictures import description, encode, send_file  # noqa: E402
+from harness.shims import ShiftedClock  # noqa: E402
 from harness.story import Market  # noqa: E402
 
 PASSWORD = "a bicycle for two"
@@ -68,7 +70,7 @@ DONE = (200, 201, 409)  # 409: an interrupted run has taken this step
 OPTIONS = {"log.requests": "false", "limits.signup_per_min": 1000, "limits.login_per_min": 1000,
            "limits.rooms_per_h": 1000, "limits.messages_per_min": 1000,
            "limits.requests_per_s": 10_000}
-PAST_OPTIONS = OPTIONS | past.OPTIONS | {"auth.refresh_ms": 100 * 86_400_000}
+PAST_OPTIONS = OPTIONS | ShiftedClock.TRUSTED | {"auth.refresh_ms": 100 * 86_400_000}
 # With any other option, a node may reach a service that has the real time.
 HARMLESS_OPTIONS = ("data_dir", "http.address", "http.port", "admin.address", "admin.port",
                     "links.port", "log.", "limits.", "auth.argon2_")
@@ -138,6 +140,7 @@ class Shop:
         self.tokens = {}
         self.refresh_tokens = {}
         self.addresses = {}
+        self.has_duties = False
         self.listings = {}  # by title
         self.threads = threading.local()  # each thread has a connection of its own
 
@@ -236,6 +239,11 @@ class Shop:
         self.send(name, "PUT", "/v1/me/addresses/home", address)
         self.addresses[name] = address
 
+    def open_seller_account(self, name: str) -> None:
+        self.post(name, "/v1/me/seller", {})
+        if self.has_duties:
+            demo_duties.declare_seller(self, name)
+
     def upload(self, person, category, view):
         """Returns the id of a picture. It needs no fixed key: the same file gets the same id."""
         drawing = DRAWINGS / f"{category.split('.')[0]}.png"
@@ -252,6 +260,9 @@ class Shop:
             "location": location_of(row)} | delivery_of(row)
         if row["fields"]:  # the content of a TOML table
             body |= tomllib.loads(f"fields = {{{row['fields']}}}")
+        if row["seller"] in demo_duties.BUSINESSES:
+            body["product_safety"] = demo_duties.PRODUCT_SAFETY | {
+                "product_identifier": row["title"]}
         if row["place"] == 0 and row["category"] in PICTURED:
             body["images"] = [self.upload(row["seller"], row["category"], view) for view in VIEWS]
         listing = self.post(row["seller"], "/v1/listings", body, key=key)
@@ -363,7 +374,7 @@ class Shop:
                 self.send(person, "PUT", f"{path}/read", {"seq": len(lines)})
 
 
-def stock(shop: Shop, admin: str | None, clock: past.PastClock | None = None) -> None:
+def stock(shop: Shop, admin: str | None, clock: ShiftedClock | None = None) -> None:
     """With the node's clock, the shop grows over many days."""
     people = read_toml("people.toml")
     listings = read_listings()
@@ -377,9 +388,9 @@ def stock(shop: Shop, admin: str | None, clock: past.PastClock | None = None) ->
         if admin and shop.hire(admin, *OWNER):
             shop.set_up_market()
             shop.load_places()
+            shop.has_duties = shop.send(None, "GET", "/v1/market").get("duties") is not None
         list(threads.map(shop.add_address, *zip(*people["addresses"].items())))
-        list(threads.map(lambda name: shop.post(name, "/v1/me/seller", {}),
-                         {row["seller"] for row in listings}))
+        list(threads.map(shop.open_seller_account, {row["seller"] for row in listings}))
         if admin and clock and shop.has_owner():
             demo_history.History(shop, admin, clock).live(listings)
             for person in list(shop.tokens):
@@ -406,6 +417,10 @@ def stock(shop: Shop, admin: str | None, clock: past.PastClock | None = None) ->
             shop.verify_email(admin, name)
         shop.request_refund("mara")
         shop.fill_desks()
+    if shop.has_duties:
+        for name in "aino", "bao", "greta":
+            demo_duties.give_tax_data(shop, name, people["people"][name])
+        demo_duties.send_notices(shop)
     shop.sign_up("visitor", "Visitor")
 
 
@@ -468,8 +483,7 @@ def stock_in_the_past(program: str, options: list[str], data: pathlib.Path) -> N
     """Runs a node of its own for that. If it cannot finish, `data` is empty again."""
     print(f"Trading for {demo_history.DAYS} days; this takes half a minute.", flush=True)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    with tempfile.TemporaryDirectory() as folder, open(f"{folder}/log", "w+") as log:
-        clock = past.PastClock(folder, demo_history.first_day())
+    with ShiftedClock(demo_history.first_day()) as clock, tempfile.TemporaryFile("w+") as log:
         process = None
         try:
             process, addresses = start(program, options, PAST_OPTIONS, log, stderr=log,
@@ -491,11 +505,8 @@ def stock_in_the_past(program: str, options: list[str], data: pathlib.Path) -> N
 
 
 def start_and_fill(program, options):
-    if data := find_new_playground(program, options):
-        if past.find_library():
-            stock_in_the_past(program, options, data)
-        else:
-            print("The shop gets no past, because the package libfaketime is missing.", flush=True)
+    if not IS_INSTALLED and (data := find_new_playground(program, options)):
+        stock_in_the_past(program, options, data)
     process, addresses = start(program, options)
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, lambda *_: process.terminate())

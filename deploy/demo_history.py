@@ -12,8 +12,9 @@ import random
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+from demo_duties import STREET
 from harness.client import Client, fresh_key
-from harness.past import PastClock
+from harness.shims import ShiftedClock
 
 if TYPE_CHECKING:
     from demo import Shop
@@ -44,7 +45,7 @@ def first_day() -> datetime.datetime:
 
 
 class History:
-    def __init__(self, shop: "Shop", admin: str, clock: PastClock) -> None:
+    def __init__(self, shop: "Shop", admin: str, clock: ShiftedClock) -> None:
         self.shop = shop
         self.admin = admin
         self.operator = Client(admin)
@@ -89,13 +90,16 @@ class History:
     # -- people ------------------------------------------------------------------------------------
 
     def open_payout_account(self, seller: str) -> None:
+        if seller not in self.shop.addresses:  # for the invoices
+            name = self.shop.send(seller, "GET", "/v1/me")["display_name"]
+            self.shop.send(seller, "PUT", "/v1/me/addresses/home", STREET | {"name": name})
         self.shop.post(seller, "/v1/me/seller/payout-account")
         self.shop.send(seller, "PUT", "/v1/sandbox/bank", {"behaviour": "pays"})
 
     def join(self, display_name: str) -> None:
         name = display_name.lower()
         self.shop.sign_up(name, display_name)
-        self.shop.add_address(name, self.shop.addresses["mara"] | {"name": display_name})
+        self.shop.add_address(name, STREET | {"name": display_name})
         self.buyers.append(name)
 
     def read_notifications(self, person: str) -> None:
@@ -173,6 +177,10 @@ class History:
                            {"text": "It was whole when it left my hands."})
             self.shop.post(sale.buyer, f"/v1{path}/escalate", {})
             self.after(3, decide, path)
+            if self.day + 3 >= DAYS:
+                ticket = {"subject": "The seller does not believe me", "text": "Can you help?",
+                          "context": {"page": f"/orders/{sale.order}"}}
+                self.shop.post(sale.buyer, "/v1/support-tickets", ticket, key=fresh_key())
 
         def decide(path: str) -> None:
             body = {"outcome": self.chance.choice(("refund_full", "release")), "final": True}

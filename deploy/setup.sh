@@ -36,8 +36,8 @@ CARGO_MINOR_MIN=85
 # Only needed if there is no node, or one that is older than Debian 12's.
 NODE_PACKAGES="nodejs npm"
 NODE_MAJOR_MIN=18
-# Only needed by tests: hledger reads the journal, and libfaketime gives a node a past.
-TEST_PACKAGES="hledger libfaketime"
+# Only needed by the tests of the journal.
+TEST_PACKAGES=hledger
 # Only needed for tests/browser/.
 BROWSER_PACKAGES="chromium fonts-noto-color-emoji"
 

@@ -46,8 +46,8 @@ def copy_manual(folder: pathlib.Path) -> None:
 
 def copy_demo(folder: pathlib.Path) -> None:
     """Copies the script, its data, and the modules of the tests' API client that it imports."""
-    for script in "demo.py", "demo_history.py":
-        copy(ROOT / "deploy" / script, folder / script)
+    for script in ROOT.glob("deploy/demo*.py"):
+        copy(script, folder / script.name)
     copy(ROOT / "deploy/demo", folder / "demo")
     copy(ROOT / "web/public/pictures", folder / "demo/pictures")
     tests = ROOT / "tests/process"

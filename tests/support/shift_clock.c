@@ -1,5 +1,5 @@
-/* Preloaded into a node process: moves its wall clock ahead by the seconds that the test writes into a
- * shared file, so that tokens and cursors expire without waiting. Built by
+/* Preloaded into a node process: moves its wall clock by the seconds that a test or the demo writes
+ * into a shared file, so that time passes without waiting. Built by
  * tests/process/harness/shims.py. */
 
 #define _GNU_SOURCE

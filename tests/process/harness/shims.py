@@ -1,15 +1,18 @@
 """C libraries that are preloaded into a node to change its clock or its network, or to kill it at a
 certain point. A test controls them through a shared file."""
 
+import datetime
 import ipaddress
+import math
 import mmap
 import os
 import pathlib
 import struct
 import subprocess
 import tempfile
+import time
 
-from harness.node import ROOT
+SOURCES = pathlib.Path(__file__).resolve().parents[2] / "support"
 
 
 class Shim:
@@ -24,7 +27,7 @@ class Shim:
         folder = pathlib.Path(self.directory.name)
         self.library = folder / f"{self.source}.so"
         subprocess.run(["cc", "-shared", "-fPIC", "-O1", "-o", str(self.library),
-                        str(ROOT / "tests" / "support" / f"{self.source}.c"), "-ldl"], check=True)
+                        str(SOURCES / f"{self.source}.c"), "-ldl"], check=True)
         self.shared_file = folder / "shared"
         self.shared_file.write_bytes(bytes(8 * self.words))
         with open(self.shared_file, "r+b") as file:
@@ -78,9 +81,22 @@ class FakeInternet(Shim):
 
 
 class ShiftedClock(Shim):
-    """Moves the node's wall clock forward."""
+    """Moves the node's wall clock, which keeps running."""
 
     source, variable = "shift_clock", "SHIFT_CLOCK_FILE"
+    # Without these options, deadlines that move money distrust the new time for a day.
+    TRUSTED = {"clock.jump_hold_ms": 0}
+
+    def __init__(self, start=None):
+        super().__init__()
+        if start:
+            self.set(start)
+
+    def set(self, moment):
+        """Takes a datetime with a time zone, or its ISO text."""
+        if isinstance(moment, str):
+            moment = datetime.datetime.fromisoformat(moment)
+        self.set_word(math.ceil(moment.timestamp() - time.time()))
 
     def advance(self, seconds):
         self.set_word(self.word() + seconds)
