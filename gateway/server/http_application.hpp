@@ -26,6 +26,9 @@ class body_stream {
   /// Makes the running or the following `next` return an empty part soon. Called at least once for
   /// every stream whose `next` was called.
   virtual void end() = 0;
+  /// Returns true if the body that has ended is incomplete. It then gets no last chunk, so the
+  /// client reports a failure.
+  virtual bool is_cut_short() const { return false; }
 };
 
 /// Sends messages to one WebSocket client. Implemented by the server. Call it on the connection's

@@ -317,6 +317,7 @@ task<void> http_session::stream_body(bool is_chunked) {
     phase_ = phase::responding;
     const auto part = co_await stream_->next();
     has_more = !part.empty();
+    if (!has_more && stream_->is_cut_short()) break;
     if (is_chunked) append_chunk(workspace_->out, part);
     else workspace_->out += part;
     co_await flush();

@@ -11,12 +11,11 @@ constexpr auto npos = std::string_view::npos;
 constexpr std::string_view no_break_space = "\u00a0";
 constexpr std::string_view digits = "0123456789";
 
-/// Leading apostrophes are skipped, so that escaping can be undone. A negative number is harmless.
-bool looks_like_formula(std::string_view cell) {
-  const auto first = cell.find_first_not_of("' \t\r\n");
-  if (first == npos) return false;
-  if (cell[first] == '-') return cell.find_first_not_of("0123456789.,", first + 1) != npos;
-  return cell[first] == '=' || cell[first] == '+' || cell[first] == '@';
+/// The cells of a listing have no types, so a negative number must not get an apostrophe.
+bool needs_apostrophe(std::string_view cell) {
+  if (!looks_like_formula(cell)) return false;
+  const auto sign = cell.find_first_of("=+-@");
+  return cell[sign] != '-' || cell.find_first_not_of("0123456789.,", sign + 1) != npos;
 }
 
 /// Returns the digits of a number that may have `mark` or spaces between groups of three.
@@ -107,7 +106,7 @@ result<std::vector<std::string>> take_record(std::string_view& text, char separa
                        "a cell that starts with a quotation mark must end with one"};
       cell = replace_all(trim(text.substr(1, closing - 1)), "\"\"", "\"");
     }
-    if (cell.starts_with('\'') && looks_like_formula(cell)) cell.erase(0, 1);
+    if (cell.starts_with('\'') && needs_apostrophe(cell)) cell.erase(0, 1);
     cells.push_back(std::move(cell));
     has_more = text.substr(end).starts_with(separator);
     text.remove_prefix(std::min(end + 1, text.size()));
@@ -116,13 +115,13 @@ result<std::vector<std::string>> take_record(std::string_view& text, char separa
 }
 
 void append_record(std::string& out, const std::vector<std::string>& cells, char separator) {
+  writer record{separator};
   for (const auto& cell : cells) {
-    if (&cell != cells.data()) out += separator;
-    const auto safe = looks_like_formula(cell) ? '\'' + cell : cell;
-    if (safe.find_first_of("\",;\t\r\n") == npos) out += safe;
-    else out += '"' + replace_all(safe, "\"", "\"\"") + '"';
+    if (needs_apostrophe(cell)) record.text(cell);
+    else record.literal(cell);
   }
-  out += "\r\n";
+  record.end_record();
+  out += record.take();
 }
 
 result<std::int64_t> read_decimal(std::string_view text, int decimals) {
@@ -148,14 +147,6 @@ result<std::int64_t> read_decimal(std::string_view text, int decimals) {
   if (decimals == 0) return problem{code::validation_failed, "must be a whole number"};
   return problem{code::validation_failed,
                  "must be a number with at most " + std::to_string(decimals) + " decimal places"};
-}
-
-std::string decimal_text(std::int64_t units, int decimals, char decimal_mark) {
-  const auto places = static_cast<std::size_t>(decimals);
-  auto out = std::to_string(std::abs(units));
-  if (out.size() <= places) out.insert(0, places + 1 - out.size(), '0');
-  if (places > 0) out.insert(out.size() - places, 1, decimal_mark);
-  return units < 0 ? '-' + out : out;
 }
 
 result<bool> read_yes_or_no(std::string_view text) {

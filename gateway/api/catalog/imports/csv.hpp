@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/result.hpp"
+#include "gateway/api/shared/csv_writer.hpp"
 
 namespace resalehub::csv {
 
@@ -30,7 +31,6 @@ void append_record(std::string& out, const std::vector<std::string>& cells, char
 /// Reads a number such as 1234.5, 1,234.50, 1.234,50 or 120,- in units of 10^-`decimals`. Fails for
 /// 1,234 if it has two possible meanings, and for more decimal places unless they are zeros.
 result<std::int64_t> read_decimal(std::string_view text, int decimals);
-std::string decimal_text(std::int64_t units, int decimals, char decimal_mark);
 
 /// Reads 1 and 0, and yes, no, true and false in English, German, French and Spanish.
 result<bool> read_yes_or_no(std::string_view text);
