@@ -11,6 +11,10 @@ constexpr std::size_t key_size_max = 255;
 /// Optional fields that a route with an idempotency key has got after its first release. They stay
 /// here, because later versions have stored fingerprints without them, too.
 constexpr std::pair<std::string_view, std::string_view> newer_fields[] = {
+    {"/v1/admin/approvals", "note"},
+    {"/v1/admin/approvals", "final"},
+    {"/v1/admin/cases/{id}/decide", "ground"},
+    {"/v1/admin/cases/{id}/decide", "reference"},
     {"/v1/admin/legal", "others"},
     {"/v1/auth/signup", "time_zone"},
     {"/v1/checkouts", "address"},
@@ -24,6 +28,8 @@ constexpr std::pair<std::string_view, std::string_view> newer_fields[] = {
     {"/admin/orders/{id}/disputes", "photos"},
     {"/v1/refunds", "shipping"},
     {"/v1/checkouts", "pickup_point"},
+    {"/v1/checkouts", "seller_kind"},
+    {"/v1/listings", "product_safety"},
 };
 
 }  // namespace
