@@ -3,6 +3,7 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/row_key.hpp"
+#include "actors/entity/staff_list.hpp"
 #include "actors/entity/typed_entity.hpp"
 
 namespace resalehub::coupon {
@@ -32,7 +33,8 @@ entity_id issuer_of(const state& s) { return s.terms.seller_id.value_or(user_id{
 
 bool is_issuer(const state& s, const context& ctx) {
   if (s.phase == phase::absent) return false;
-  return s.terms.seller_id ? ctx.caller == *s.terms.seller_id : ctx.is_from(sent_by::operator_);
+  if (s.terms.seller_id) return ctx.caller == *s.terms.seller_id;
+  return ctx.is_from(sent_by::staff_or_operator);
 }
 
 std::optional<problem> check_rules(const create_body& rules, instant now) {
@@ -104,7 +106,7 @@ void apply_event(state& s, const counted& e) { coupon_counter::apply(s.uses, e.c
 }  // namespace
 
 RESALEHUB_SENDERS(
-    sent<create, disable>{sent_by::person | sent_by::operator_},
+    sent<create, disable>{sent_by::person | sent_by::staff_or_operator},
     sent<coupon_counter::hold, listing::release, listing::convert, coupon_counter::give_back>{
         sent_by::entity<checkout_id>})
 
@@ -127,16 +129,20 @@ result<reply_value> ask(const state& s, const query& q, const context& ctx) {
     TRY_VOID(check_usable(s, ctx.now));
     return reply_value{s.terms};
   }
-  if (!is_issuer(s, ctx)) return entity_not_found();
+  const bool is_read_by_staff = s.phase != phase::absent && ctx.is_from(sent_by::staff);
+  if (!is_issuer(s, ctx) && !is_read_by_staff) return entity_not_found();
   return reply_value{view_of(s, ctx.caller)};
 }
 
-void add_index_rows(const state& s, std::vector<index_row>& rows) {
-  if (s.phase == phase::absent) return;
+std::string row_key_of(const state& s) {
   const auto id = s.id.is_none() ? derive_id(s.terms.rules.code.value, {}) : s.id;
-  rows.push_back({.index = issuer_index(issuer_of(s)),
-                  .key = row_key::newest_first(s.created_at, id),
-                  .value = {}});
+  return row_key::newest_first(s.created_at, id);
+}
+
+void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  staff_list::add_rows(s, rows);
+  if (s.phase == phase::absent) return;
+  rows.push_back({.index = issuer_index(issuer_of(s)), .key = row_key_of(s), .value = {}});
 }
 
 std::vector<user_id> data_owners(const state& s) { return {s.terms.seller_id.value_or(user_id{})}; }
@@ -146,6 +152,6 @@ static const retention_rule retention{.time = &retention_times::checkouts,
                                       .first_decisions_min = decisions_worth_a_snapshot};
 RESALEHUB_ENTITY_KIND("coupon", .transitions = table.describe(),
                       .personal_data = personal_data_use::exported_view, .retention = &retention,
-                      .indexes = {{"coupons", row_slot::id_ends_key}})
+                      .indexes = {staff_list::rule, {"coupons", row_slot::id_ends_key}})
 
 }  // namespace resalehub::coupon

@@ -1,8 +1,8 @@
 #pragma once
 /// A code that lowers the price of a purchase. A seller's coupon applies to that seller's items;
-/// the marketplace's coupon, which an operator creates, applies to all items. The id is derived
-/// from the code, so a code exists once. The terms never change, so carts and checkouts keep a
-/// copy; the coupon itself decides whether a checkout may reserve a use.
+/// the marketplace's coupon, which staff or an operator create, applies to all items. The id is
+/// derived from the code, so a code exists once. The terms never change, so carts and checkouts
+/// keep a copy; the coupon itself decides whether a checkout may reserve a use.
 
 #include <optional>
 #include <string>
@@ -60,10 +60,13 @@ struct state {
 };
 RESALEHUB_DESCRIBE(state, id, terms, phase, uses, created_at, version)
 
+/// Returns the key of the coupon in its indexes.
+std::string row_key_of(const state& s);
+
 // -- commands -------------------------------------------------------------------------------------
 
-/// Sent by a seller, or by an operator for the marketplace. A repetition with the same terms
-/// changes nothing.
+/// Sent by a seller, or by staff or an operator for the marketplace. A repetition with the same
+/// terms changes nothing.
 struct create {
   create_body body;
 };
@@ -89,7 +92,7 @@ RESALEHUB_DESCRIBE(counted, change)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the issuer.
+struct read {};  ///< Sent by the issuer or by staff.
 /// Sent by a buyer. The reply is the `terms`, or coupon_unavailable.
 struct read_terms {};
 

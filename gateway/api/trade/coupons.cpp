@@ -1,5 +1,5 @@
 // Sellers manage their coupons on the public listener. The same handlers serve the marketplace's
-// coupons on the admin listener.
+// coupons on the admin listener, and for administrators.
 
 #include "gateway/api/trade/coupons.hpp"
 
@@ -13,7 +13,7 @@ namespace resalehub {
 namespace {
 
 handler_result create_coupon(request_context& context, const coupon::create_body& body) {
-  if (context.caller) CO_TRY_VOID(co_await check_seller(context));
+  if (context.row.caller == access::signed_in) CO_TRY_VOID(co_await check_seller(context));
   const coupon::create command{body};
   co_return co_await context.relay(coupon::derive_id(command.body.code.value, context.parts()),
                                    command);
@@ -84,6 +84,11 @@ api_resource coupon_routes() {
   coupons.routes = make_coupon_routes("/v1/me/seller/coupons", "/v1/me/seller/coupons/{code}");
   for (auto& row : make_coupon_routes("/admin/coupons", "/admin/coupons/{code}"))
     coupons.routes.push_back(admin_route(std::move(row)));
+  for (auto& row : make_coupon_routes("/v1/admin/coupons", "/v1/admin/coupons/{code}")) {
+    if (row.at.method == http_method::get) continue;  // staff have /v1/admin/lists/coupons
+    row.caller = access::administrator;
+    coupons.routes.push_back(std::move(row));
+  }
   return coupons;
 }
 
