@@ -39,8 +39,9 @@ row_slot_rule find_index_rule(std::string_view name) {
   static const auto rules = [] {
     std::map<std::string_view, row_slot_rule> all;
     for (const auto& kind : entity_kinds())
-      for (const auto& [index, rule] : kind.indexes)
-        check(all.emplace(index, rule).first->second == rule, "an index has one rule");
+      for (const auto& index : kind.indexes)
+        check(all.emplace(index.name, index.slot_of).first->second == index.slot_of,
+              "an index has one rule");
     return all;
   }();
   const auto found = rules.find(name);

@@ -15,6 +15,7 @@
 ///   std::string push_body_json(const state&);  // optional: see `push::body`; may take the context
 ///   void rebuild_lookups(state&);  // optional: sets the members that a snapshot leaves out
 ///   void add_index_rows(const state&, std::vector<index_row>&);    // optional: rows in indexes
+///   void add_figures(const state&, figure_list&);  // optional: see figures.hpp
 ///   void add_feed_events(const state&, const event&, feed_writer&);  // optional: see feed.hpp
 ///   std::vector<user_id> data_owners(const state&);  // optional: see personal_data.hpp
 ///
@@ -32,6 +33,7 @@
 #include <vector>
 
 #include "actors/entity/caller.hpp"
+#include "actors/entity/figures.hpp"
 #include "actors/entity/market_parts.hpp"
 #include "actors/entity/personal_data.hpp"
 #include "actors/entity/protocol.hpp"

@@ -40,6 +40,7 @@ struct packed_decision {
   std::vector<index_row> rows_erased = {};
   std::vector<feed_event> feed_events = {};  ///< the public events, still without positions
   std::vector<audited_event> audited_events = {};
+  figure_list figure_changes = {};  ///< the figures after the events, less those before them
 };
 
 struct command_description {
@@ -76,6 +77,7 @@ class loaded_entity {
     return {view_json({})};
   }
   virtual std::vector<index_row> index_rows() const { return {}; }  ///< derived from the state
+  virtual figure_list figures() const { return {}; }                ///< derived from the state
   /// Returns null if the kind has no `data_owners`. The result must not outlive the entity.
   virtual std::unique_ptr<personal_data_holder> personal_data() { return nullptr; }
   /// Returns nothing if the entity declares no senders, which only those of tests may do.
@@ -89,6 +91,7 @@ struct entity_kind {
   kind_prefix prefix;     ///< prefix of the ids of this kind
   std::string_view name;  ///< the kind's name in metrics and documentation, such as "listing"
   std::unique_ptr<loaded_entity> (*make_entity)();  ///< makes an entity that has no events yet
+  bool has_figures = false;                         ///< its state has an `add_figures`
   transition_descriptions transitions = {};
   std::vector<event_type> event_types = {};  ///< the public events that this kind owns
   /// Secret members of state and events, which operators do not see.
@@ -102,7 +105,20 @@ struct entity_kind {
   /// The rules use `context::settings`, so a node that has just started refuses their commands
   /// until it has read the settings.
   bool reads_settings = false;
+  /// Adds the figures of a ledger row that an entity of this kind has stored; null if it has none.
+  void (*add_ledger_figures)(std::string_view row, figure_list& figures) = nullptr;
 
+  /// Takes the whole name of an index. See `index_rule::is_filled_in`.
+  bool is_index_filled_in(std::string_view index) const {
+    return std::ranges::any_of(indexes, [&](const index_rule& rule) {
+      return rule.is_filled_in && rule.name == index.substr(0, index.find('/'));
+    });
+  }
+  /// Returns true if the sweep that fills in totals and index rows must read this kind.
+  bool needs_filling_in() const {
+    return has_figures || add_ledger_figures != nullptr ||
+           std::ranges::any_of(indexes, &index_rule::is_filled_in);
+  }
   /// Returns null if this kind has no such type of event.
   const event_type* find_event_type(std::string_view type) const {
     const auto found = std::ranges::find(event_types, type, &event_type::name);

@@ -16,6 +16,9 @@ using row_slot_rule = std::optional<slot_number> (*)(std::string_view index, std
 struct index_rule {
   std::string_view name;  ///< up to the first slash; entities may share a name and its rule
   row_slot_rule slot_of;
+  /// The index is newer than some stored entities. The runtime writes an entity's rows in it only
+  /// from the moment at which it has filled them in (actors/runtime/totals/fill_sweep.hpp).
+  bool is_filled_in = false;
 };
 
 /// Returns the rule for the name of an index up to its first slash, or null.

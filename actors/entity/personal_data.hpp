@@ -11,6 +11,9 @@
 ///   std::vector<personal_rows> personal_rows_of(const state&);
 ///   // Optional: true while the first owner's account must not be deleted.
 ///   bool has_open_money(const state&);
+///   // Optional, for an entity in its owner's slot: the law requires all its data until this time.
+///   // The deletion erases it then. See `deletion::repeat_erasure` for a time that becomes earlier.
+///   instant kept_until(const state&);
 ///
 /// An entity whose id has the slot and the ULID of an account need not store its owner: it returns
 /// no `data_owners`, and its `personal_rows_of` takes the account's id as a second argument.
@@ -27,6 +30,7 @@
 #include "base/described.hpp"
 #include "base/json.hpp"
 #include "base/personal.hpp"
+#include "base/time.hpp"
 
 namespace resalehub {
 
@@ -66,6 +70,7 @@ class personal_data_holder {
   virtual ~personal_data_holder() = default;
   virtual std::vector<user_id> owners() const = 0;
   virtual bool is_money_open() const = 0;
+  virtual instant end_of_retention() const = 0;  ///< see `kept_until` above
   virtual bool accepts_erase_person() const = 0;
   /// The result refers to the entity, and must not outlive it.
   virtual std::vector<personal_rows> stored_rows(const user_id& person) const = 0;

@@ -149,6 +149,10 @@ class typed_personal_data final : public personal_data_holder {
     if constexpr (requires { has_open_money(state_); }) return has_open_money(state_);
     else return false;
   }
+  instant end_of_retention() const override {
+    if constexpr (requires { kept_until(state_); }) return kept_until(state_);
+    else return {};
+  }
   bool accepts_erase_person() const override {
     return boost::mp11::mp_contains<Command, erase_person>::value;
   }

@@ -12,6 +12,7 @@ struct retention_times {
   milliseconds sign_ins{0};
   milliseconds notifications{0};
   milliseconds events{0};
+  milliseconds visitors{0};
 };
 
 }  // namespace resalehub

@@ -42,6 +42,12 @@ void find_changed_rows(std::vector<index_row> before, std::vector<index_row> aft
                       std::back_inserter(out.rows_erased), is_less_by_index_and_key);
 }
 
+figure_list find_figure_changes(const figure_list& before, figure_list after) {
+  if (before == after) return {};
+  for (const auto& one : before) after.push_back({one.day, one.key, -one.amount});
+  return after;
+}
+
 void owner_change::add_holder_rows(const entity_id& entity, packed_decision& out) const {
   const auto add_unless_in = [&](const std::vector<user_id>& people, const user_id& person) {
     if (!person.is_none() && std::ranges::find(people, person) == people.end())

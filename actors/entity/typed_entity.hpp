@@ -25,6 +25,8 @@ bool hides_existence(const problem& refusal);
 /// `out`.
 void find_changed_rows(std::vector<index_row> before, std::vector<index_row> after,
                        packed_decision& out);
+/// Returns `after` less `before`; nothing if they are equal.
+figure_list find_figure_changes(const figure_list& before, figure_list after);
 /// Adds the entity to the `holders_index` of each new owner of another slot, and of each person in
 /// `before` or `of_events` who is no owner after the decision.
 struct owner_change {
@@ -143,6 +145,17 @@ std::vector<index_row> collect_index_rows(const State& state) {
   return rows;
 }
 
+template <class State>
+concept state_with_figures = requires(const State& state, figure_list& figures) {
+  add_figures(state, figures);
+};
+template <class State>
+figure_list collect_figures([[maybe_unused]] const State& state) {
+  figure_list figures;
+  if constexpr (state_with_figures<State>) add_figures(state, figures);
+  return figures;
+}
+
 // -- the entity -----------------------------------------------------------------------------------
 
 template <class State, class Command, class Event, class Query>
@@ -218,6 +231,8 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
 
   std::vector<index_row> index_rows() const override { return collect_index_rows(state_); }
 
+  figure_list figures() const override { return collect_figures(state_); }
+
   std::unique_ptr<personal_data_holder> personal_data() override {
     if constexpr (has_data_owners<State>)
       return std::make_unique<typed_personal_data<State, Command, Event>>(state_);
@@ -261,6 +276,7 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
     const bool rows_may_change = std::any_of(events.begin(), events.end(), may_change_index_rows);
     std::vector<index_row> before;
     if (rows_may_change) before = collect_index_rows(std::as_const(state_));
+    const auto figures_before = figures();
     for (const auto& event : events) {
       call_apply(state_, event);
       out.events.push_back(packed(event));
@@ -271,6 +287,8 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
         add_feed_events(std::as_const(state_), event, feed);
       }
     }
+    if constexpr (state_with_figures<State>)
+      out.figure_changes = typed_entity_detail::find_figure_changes(figures_before, figures());
     if (rows_may_change)
       typed_entity_detail::find_changed_rows(std::move(before),
                                              collect_index_rows(std::as_const(state_)), out);
@@ -338,6 +356,7 @@ std::unique_ptr<loaded_entity> make_entity() {
     static const entity_kind made{.prefix = protocol::id_type::kind,                        \
                                   .name = (kind_name),                                      \
                                   .make_entity = make_entity<state, command, event, query>, \
+                                  .has_figures = state_with_figures<state>,                 \
                                   __VA_ARGS__};                                             \
     return made;                                                                            \
   }

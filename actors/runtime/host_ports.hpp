@@ -41,6 +41,7 @@ struct host_limits {
   /// Its copy starts again if the target lags behind by more bytes than this.
   std::size_t move_backlog_bytes_max = 64u << 20;
   retention_times retention = {};
+  std::size_t fill_step_entities = 512;  ///< in one step of the sweep that fills in the totals
 };
 
 struct runtime_metrics;

@@ -8,6 +8,7 @@
 #include "actors/entity/index_rule.hpp"
 #include "actors/ports/event_rows.hpp"
 #include "actors/runtime/host/slot_ownership.hpp"
+#include "actors/runtime/totals/filled_ranges.hpp"
 
 namespace resalehub {
 
@@ -27,8 +28,9 @@ struct move_step {
   std::string rows = {};  ///< an uncompressed write_list with keys of the target
   slot_range slots = {};
   std::vector<feed_mark> earlier_events = {};  ///< of the adopted entities
+  filled_ranges filled = {};                   ///< those of them that are in the totals
 };
-RESALEHUB_DESCRIBE(move_step, action, fence, rows, slots, earlier_events)
+RESALEHUB_DESCRIBE(move_step, action, fence, rows, slots, earlier_events, filled)
 
 /// The position of a scan over all column families of a partition.
 struct partition_cursor {

@@ -20,7 +20,8 @@ retention_times retention_times_of(const options& set, bool with_defaults) {
           .checkouts = read(set.retention_checkouts_ms),
           .sign_ins = read(set.retention_sign_ins_ms),
           .notifications = read(set.retention_notifications_ms),
-          .events = read(set.retention_events_ms)};
+          .events = read(set.retention_events_ms),
+          .visitors = *set.retention_visitors_ms};
 }
 
 host_limits host_limits_of(const options& set) {

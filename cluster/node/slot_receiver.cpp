@@ -41,6 +41,7 @@ void slot_receiver::store_step() {
   } else if (step_.action == move_action::adopt) {
     ownership = {.slots = ownership.slots.with(step_.slots), .version = step_.fence.move};
     host_.feed().add_barriers(step_.earlier_events, rows);
+    host_.fill().adopt(step_.slots, step_.filled);
     has_adopted_ = true;
   } else if (ownership.phase == move_phase::receiving) {
     ownership.phase = move_phase::clearing;

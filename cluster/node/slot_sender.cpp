@@ -131,7 +131,8 @@ void slot_sender::queue_adoption() {
   stage_ = stage::adopting;
   queue_step({.action = move_action::adopt,
               .slots = move_.slots,
-              .earlier_events = host_.feed().end_marks()});
+              .earlier_events = host_.feed().end_marks(),
+              .filled = host_.fill().filled_within(move_.slots)});
 }
 
 void slot_sender::queue_step(move_step step) {

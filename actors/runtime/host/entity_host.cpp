@@ -397,6 +397,7 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
   audit_log_.append(entry.envelope, decision, response.at,
                     do_sign_ins_expire ? audit_log::topic::sign_ins : audit_log::topic::access,
                     batches_.open.rows);
+  fill_.on_decision(response.entity, response.version, decision);
   const auto& trigger = entry.envelope.trigger_key;
   auto deliveries = write_decision(
       {.partition = number_,
@@ -503,6 +504,7 @@ std::string entity_host::take_batch() {
   feed_.write_rows(batches_.open.rows);
   batches_.open.effects.last_feed_seq = feed_.last_seq();
   audit_log_.write_rows(batches_.open.rows);
+  totals_.write_open_row();
   count_rows(batches_.open.rows, ports_.metrics);
   const auto next = batches_.open.number + 1;
   auto bytes = compress_log_entry(batches_.open.rows.take(), ports_.entities->cluster_format());
@@ -635,6 +637,10 @@ void entity_host::accept_scan(scan request) {
   if (!leading_) return refuse({code::shard_unavailable, "this node does not lead the partition"});
   if (request.index == fanned_out_index)
     return request.sink->deliver_scan({request.ticket, std::vector{feed_.fanned_out_row()}});
+  if (request.index == unfilled_slots_index) {
+    const listed_row row{number_, {}, packed(fill_.count_unfilled(slots_.ownership().slots))};
+    return request.sink->deliver_scan({request.ticket, std::vector{row}});
+  }
   if (scans_.size() >= limits_.pending_requests_max)
     return refuse({code::overloaded, "too many scans wait for this partition"});
   unconfirmed_.push_back(scans_.add(std::move(request), committed_index_, slots_.served()));

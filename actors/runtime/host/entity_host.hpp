@@ -56,6 +56,7 @@
 #include "actors/runtime/host/scan_queue.hpp"
 #include "actors/runtime/host/served_slots.hpp"
 #include "actors/runtime/host/timers.hpp"
+#include "actors/runtime/totals/fill_sweep.hpp"
 
 namespace resalehub {
 
@@ -124,6 +125,7 @@ class entity_host {
   served_slots& slots() { return slots_; }
   const decision_batches& batches() const { return batches_; }
   partition_feed& feed() { return feed_; }
+  fill_sweep& fill() { return fill_; }
   void set_memory_budget(std::size_t bytes) { entities_.set_memory_budget(bytes); }
 
  private:
@@ -159,6 +161,7 @@ class entity_host {
 
   void start_erasure_step();
   void on_erasure_step(std::uint64_t number, erasure_outcome outcome);
+  std::optional<slot_range> slots_if_undisturbed() const;
   retention_sweep::host_calls make_sweep_calls();
   served_slots::host_parts make_slot_parts();
 
@@ -191,6 +194,10 @@ class entity_host {
   partition_feed feed_{number_, ports_, limits_};
   audit_log::writer audit_log_{number_};
   retention_sweep sweep_{number_, ports_, limits_.retention, reads_, entities_, make_sweep_calls()};
+  partition_totals totals_{number_, reads_, batches_};
+  fill_sweep fill_{number_, ports_, limits_.fill_step_entities, reads_, batches_, totals_, [this] {
+                     return slots_if_undisturbed();
+                   }};
   idempotency_days idempotency_days_;
   bool leading_ = false;
   bool draining_ = false;

@@ -27,6 +27,8 @@ void entity_host::tick() {
   move_chains_to_outbox();  // so that a slow receiver cannot keep the batch open
   if (!leading_ || draining_) return;
   sweep_.tick();
+  totals_.tick();
+  fill_.tick();
   const auto now = ports_.clock->now();
   if (state_of_clock(ports_) == clock_state::right) {
     timers_.fire_due(now, slots_.served());
@@ -44,10 +46,11 @@ std::optional<instant> entity_host::idle_until() const {
       !outbox_.empty() || !finished_deliveries_.empty() || !feed_.is_fanned_out();
   const auto next_timer = timers_.idle_until();
   const auto next_sweep = sweep_.idle_until();
-  if (has_requests || has_rows || has_deliveries || !next_timer || !next_sweep ||
-      slots_.is_moving_slots() || breaker_.has_failures())
+  const auto next_fill = fill_.idle_until(slots_.served());
+  if (has_requests || has_rows || has_deliveries || !next_timer || !next_sweep || !next_fill ||
+      totals_.has_work() || slots_.is_moving_slots() || breaker_.has_failures())
     return std::nullopt;
-  return std::min({*next_timer, *next_sweep, expiry_.idle_until()});
+  return std::min({*next_timer, *next_sweep, *next_fill, expiry_.idle_until()});
 }
 
 void entity_host::fire_timer(std::string key, std::string command) {
@@ -84,21 +87,25 @@ void entity_host::on_erasure_step(std::uint64_t number, erasure_outcome outcome)
   if (outcome.rows.empty())
     respond_after_leadership_proof(number, entry, std::move(outcome.next_step));
   else respond_after_commit(number, entry, std::move(outcome.next_step));
-  if (!outcome.rows.empty()) feed_.drop_recent_events();
+  if (!outcome.rows.empty()) {
+    feed_.drop_recent_events();
+    fill_.on_erasure(id, outcome.rows);
+  }
   entities_.unlock(id, !outcome.rows.empty());
   reload_failed_entities();
   resume_or_evict(id);
 }
 
-// -- retention ------------------------------------------------------------------------------------
+// -- sweeps ---------------------------------------------------------------------------------------
+
+std::optional<slot_range> entity_host::slots_if_undisturbed() const {
+  if (draining_ || slots_.is_moving_slots() || !slots_.serves_all_owned_slots() ||
+      !erasures_.empty())
+    return std::nullopt;
+  return slots_.served();
+}
 
 retention_sweep::host_calls entity_host::make_sweep_calls() {
-  const auto slots_if_undisturbed = [this]() -> std::optional<slot_range> {
-    if (draining_ || slots_.is_moving_slots() || !slots_.serves_all_owned_slots() ||
-        !erasures_.empty())
-      return std::nullopt;
-    return slots_.served();
-  };
   const auto add_rows = [this](const write_list& rows) {
     batches_.open.rows.append(rows);
     return batches_.last();
@@ -108,7 +115,7 @@ retention_sweep::host_calls entity_host::make_sweep_calls() {
     for (const auto& id : ids) resume_or_evict(id);
     start_erasure_step();
   };
-  return {.slots_if_undisturbed = slots_if_undisturbed,
+  return {.slots_if_undisturbed = [this] { return slots_if_undisturbed(); },
           .add_rows = add_rows,
           .is_applied = [this](std::uint64_t batch) { return batches_.is_applied(batch); },
           .on_unlocked = on_unlocked};
@@ -180,14 +187,20 @@ void entity_host::start_leading() {
     feed_positions feed;
     audit_log::last_rows audit_rows;
     std::vector<outgoing_delivery> deliveries;
+    open_totals totals;
+    stored_fill fill;
   };
   reads_.start(
-      [partition = number_, initial = ports_.map->initial_count()](const state_store& store) {
-        return stored_work{.ownership = read_slot_ownership(store, partition, initial),
+      [partition = number_, initial = ports_.map->initial_count(),
+       kinds = ports_.kinds](const state_store& store) {
+        const auto ownership = read_slot_ownership(store, partition, initial);
+        return stored_work{.ownership = ownership,
                            .days = idempotency_days::read(store, partition),
                            .feed = read_feed_positions(store, partition),
                            .audit_rows = audit_log::read_last_rows(store, partition),
-                           .deliveries = read_outbox(store, partition)};
+                           .deliveries = read_outbox(store, partition),
+                           .totals = read_open_totals(store, partition),
+                           .fill = read_stored_fill(store, partition, ownership.slots, kinds)};
       },
       [this](stored_work stored) {
         leading_ = true;
@@ -195,6 +208,8 @@ void entity_host::start_leading() {
         idempotency_days_ = std::move(stored.days);
         feed_.start_at(stored.feed);
         audit_log_.start_at(std::move(stored.audit_rows));
+        totals_.start_at(std::move(stored.totals));
+        fill_.start_at(std::move(stored.fill));
         sweep_.start();
         if (has_bug(bug::outbox_not_loaded)) return;
         for (auto& delivery : stored.deliveries) enqueue_if_served(std::move(delivery));

@@ -14,8 +14,8 @@ constexpr milliseconds first_sweep_delay = std::chrono::minutes{10};
 /// Returns a day, or the shortest retention time if that is less.
 std::optional<milliseconds> sweep_interval_of(const retention_times& times) {
   std::optional<milliseconds> interval;
-  for (const auto time :
-       {times.guest_carts, times.checkouts, times.sign_ins, times.notifications, times.events})
+  for (const auto time : {times.guest_carts, times.checkouts, times.sign_ins, times.notifications,
+                          times.events, times.visitors})
     if (time > milliseconds{0}) interval = std::min(interval.value_or(std::chrono::days{1}), time);
   return interval;
 }

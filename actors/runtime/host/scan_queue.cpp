@@ -7,6 +7,7 @@
 #include "actors/runtime/inspection/entity_audit.hpp"
 #include "actors/runtime/privacy/personal_export.hpp"
 #include "actors/runtime/row_slots.hpp"
+#include "actors/runtime/totals/totals_rows.hpp"
 #include "base/bug.hpp"
 
 namespace resalehub {
@@ -80,6 +81,7 @@ void scan_queue::read_rows_and_respond(std::uint64_t number, const scan& request
           return problem{code::deadline_exceeded, "the scan was not served in time"};
         if (request.index == audit_index)
           return read_audit_rows(store, partition, slots, request, kinds, now);
+        if (request.index == totals_index) return read_totals_page(store, partition, request);
         if (is_personal_data_index(request.index))
           return read_personal_data(store, partition, slots, request, kinds);
         return read_index_rows(store, partition, slots, request, rules);

@@ -4,6 +4,7 @@
 
 #include "actors/ports/erasure.hpp"
 #include "actors/runtime/stored_entity.hpp"
+#include "actors/runtime/totals/filled_ranges.hpp"
 
 namespace resalehub {
 namespace {
@@ -19,9 +20,11 @@ constexpr milliseconds timer_due_soon{60'000};
 class entity_replay {
  public:
   entity_replay(const state_store& store, keys::partition_number partition, const entity_id& id,
-                const entity_kind& kind)
+                const entity_kind& kind, const filled_ranges& filled)
       : store_(store),
         partition_(partition),
+        kind_(kind),
+        is_filled_in_(filled.contains(id)),
         found_{.id = id},
         stored_(read_record()),
         record_(stored_ ? decode_entity_record(*stored_) : stored_entity_record{}),
@@ -55,8 +58,9 @@ class entity_replay {
     if (lacks_events() || (restored_ && restored_->snapshot() != found_.state))
       found_.stale_projections.emplace_back("snapshot");
     for (const auto& row : rebuilt_->index_rows())
-      if (store_.get(family::rows, keys::index_row_key(partition_, row.index, row.key)) !=
-          row.value)
+      if ((is_filled_in_ || !kind_.is_index_filled_in(row.index)) &&
+          store_.get(family::rows, keys::index_row_key(partition_, row.index, row.key)) !=
+              row.value)
         found_.stale_projections.push_back(row.index);
     return std::move(found_);
   }
@@ -72,6 +76,8 @@ class entity_replay {
 
   const state_store& store_;
   keys::partition_number partition_;
+  const entity_kind& kind_;
+  bool is_filled_in_;
   audited_entity found_;
   std::optional<std::string> stored_;
   stored_entity_record record_;
@@ -83,15 +89,16 @@ class entity_replay {
 /// Audits one entity with a scan of its own, which starts after its record was read. The scan of a
 /// page is older than the records, so an entity that has just changed looks damaged there.
 audited_entity audit_again(const state_store& store, keys::partition_number partition,
-                           const entity_id& id, const entity_kind& kind) {
-  entity_replay replay{store, partition, id, kind};
+                           const entity_id& id, const entity_kind& kind,
+                           const filled_ranges& filled) {
+  entity_replay replay{store, partition, id, kind, filled};
   const auto prefix = keys::entity_record_key(partition, id);
   store.scan({family::events, prefix, keys::prefix_end_key(prefix)},
              [&](std::string_view key, std::string_view row) {
                replay.add_row(key, row);
                return true;
              });
-  if (replay.has_outdated_record()) return audit_again(store, partition, id, kind);
+  if (replay.has_outdated_record()) return audit_again(store, partition, id, kind, filled);
   auto found = replay.finish();
   // The snapshot of an entity is erased before the last of its events.
   const auto erasures = keys::index_row_key(partition, erasure::unfinished_index(id), {});
@@ -114,13 +121,14 @@ std::vector<listed_row> read_audit_rows(const state_store& store, keys::partitio
   const auto end = keys::slot_prefix(partition, slots.end);
   const auto from = std::max(request.from, keys::slot_prefix(partition, slots.first));
   if (from >= end) return {};
+  const auto filled = read_filled_ranges(store, partition);
   std::size_t bytes = 0;
   std::optional<entity_replay> replay;
   const auto finish_entity = [&] {
     auto audited = replay->finish();
     replay.reset();
     if (!audited.stale_projections.empty())
-      audited = audit_again(store, partition, audited.id, *kinds(audited.id.kind));
+      audited = audit_again(store, partition, audited.id, *kinds(audited.id.kind), filled);
     if (audited.version == 0) return;  // a retention sweep has just deleted it
     bytes += audited.state.size();
     const auto key = key_of(audited.id);
@@ -134,7 +142,7 @@ std::vector<listed_row> read_audit_rows(const state_store& store, keys::partitio
       if (page.size() >= request.limit || bytes >= audit_page_bytes) return false;
       const auto* kind = kinds(id.kind);
       if (kind == nullptr) return true;  // a newer version of the program has stored it
-      replay.emplace(store, partition, id, *kind);
+      replay.emplace(store, partition, id, *kind, filled);
     }
     replay->add_row(key, row);
     return true;

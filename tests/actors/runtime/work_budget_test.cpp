@@ -58,10 +58,10 @@ TEST_CASE("a purchase stays within its budget of work") {
   check_work(market.node, [&] { market.buy(buyer, bicycle); },
              {.decisions = 25,
               .log_entries = 8,
-              .rows = 42,
-              .row_writes = 55,
-              .row_bytes = 7'400,
-              .log_bytes = 4'760});
+              .rows = 43,
+              .row_writes = 57,
+              .row_bytes = 7'700,
+              .log_bytes = 4'950});
 }
 
 TEST_CASE("a purchase by cart, in seven requests, stays within its budget of work") {
@@ -77,19 +77,19 @@ TEST_CASE("a purchase by cart, in seven requests, stays within its budget of wor
   }
   work budget{.decisions = 57,
               .log_entries = 17,
-              .rows = 97,
-              .row_writes = 120,
-              .row_bytes = 17'450,
-              .log_bytes = 10'070};
+              .rows = 100,
+              .row_writes = 124,
+              .row_bytes = 18'200,
+              .log_bytes = 10'380};
   SECTION("from three sellers") {}
   SECTION("from one seller") {
     sellers.assign(3, user_id{sellers.front()});
     budget = {.decisions = 41,
               .log_entries = 17,
-              .rows = 67,
-              .row_writes = 88,
-              .row_bytes = 12'400,
-              .log_bytes = 7'810};
+              .rows = 68,
+              .row_writes = 90,
+              .row_bytes = 12'700,
+              .log_bytes = 8'010};
   }
   std::vector<listing_id> wanted;
   for (const auto& seller : sellers) wanted.push_back(market.publish(seller, "Bicycle", 10));
@@ -122,10 +122,10 @@ TEST_CASE("a purchase in one request stays within its budget of work") {
   check_work(market.node, buy,
              {.decisions = 24,
               .log_entries = 7,
-              .rows = 40,
-              .row_writes = 53,
-              .row_bytes = 7'050,
-              .log_bytes = 4'510});
+              .rows = 41,
+              .row_writes = 55,
+              .row_bytes = 7'350,
+              .log_bytes = 4'700});
 }
 
 TEST_CASE("fee rules of both payers add at most 5 % to the budget of a purchase") {
@@ -143,10 +143,10 @@ TEST_CASE("fee rules of both payers add at most 5 % to the budget of a purchase"
   check_work(market.node, [&] { bought = market.buy(buyer, bicycle); },
              {.decisions = 25,
               .log_entries = 8,
-              .rows = 42,
-              .row_writes = 55,
-              .row_bytes = 7'550,
-              .log_bytes = 4'930});
+              .rows = 43,
+              .row_writes = 57,
+              .row_bytes = 7'900,
+              .log_bytes = 5'150});
   const auto shown = market.read<order::query>(bought, buyer, order::read{});
   CHECK(decode_any_format<order::view>((*shown)->bytes)->totals.buyer_fee.amount == 150);
 }
@@ -180,10 +180,10 @@ TEST_CASE("a published listing stays within its budget of work") {
   check_work(market.node, [&] { market.publish(seller, "Bicycle", 1); },
              {.decisions = 5,
               .log_entries = 3,
-              .rows = 15,
-              .row_writes = 18,
-              .row_bytes = 2'620,
-              .log_bytes = 1'460});
+              .rows = 17,
+              .row_writes = 24,
+              .row_bytes = 3'400,
+              .log_bytes = 1'720});
 }
 
 }  // namespace resalehub::testing
