@@ -26,6 +26,12 @@ struct feed_facts {
 };
 inline constexpr milliseconds fan_out_delay_max{60'000};
 
+/// A row of `totals_index` in one partition.
+struct totals_facts {
+  std::string key;
+  figure_sums sums;
+};
+
 class fact_sink {
  public:
   virtual ~fact_sink() = default;
@@ -35,6 +41,9 @@ class fact_sink {
   virtual void add_messages(const entity_id& room, const message_facts& messages) = 0;
   /// May be called several times for an account and a partition; the highest positions count.
   virtual void add_feed(const feed_facts& feed) = 0;
+  /// Is called once for each partition, before the totals are read.
+  virtual void add_unfilled_slots(std::uint32_t slots) = 0;
+  virtual void add_totals(const totals_facts& row) = 0;
 };
 
 }  // namespace resalehub::verify

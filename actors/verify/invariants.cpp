@@ -16,6 +16,9 @@
 #include "actors/trade/offer.hpp"
 #include "actors/trade/order_amounts.hpp"
 #include "actors/verify/comparisons.hpp"
+#include "actors/verify/invoice_checks.hpp"
+#include "actors/verify/seller_report_checks.hpp"
+#include "actors/verify/totals_checks.hpp"
 
 namespace resalehub::verify {
 namespace {
@@ -38,7 +41,10 @@ class market_checker final : public checker {
 
   void add_entity(const audited_entity& entity, pass when) override {
     sums_.add_sighting(entity, when);
+    overview_.add_entity(entity, when);
+    invoices_.add_entity(entity, when);
     if (when == pass::first) return;
+    add_seller_report_entity(sums_, entity);
     sums_.add_term({entity.id, source_exists}, 1);
     add_state(entity, &market_checker::add_order);
     add_state(entity, &market_checker::add_shipment);
@@ -58,6 +64,9 @@ class market_checker final : public checker {
 
   void add_transaction(const ledger::transaction& one) override {
     ++out_.transactions_checked;
+    overview_.add_transaction(one);
+    invoices_.add_transaction(one);
+    add_seller_report_transaction(sums_, one);
     const auto unit = one.currency.text();
     std::int64_t sum = 0;
     for (const auto& [account, owner, amount] : one.entries) {
@@ -114,7 +123,13 @@ class market_checker final : public checker {
                    as_signed(feed.last_due), as_signed(feed.last));
   }
 
-  bool compare_some() override { return sums_.compare_some(); }
+  void add_unfilled_slots(std::uint32_t slots) override { overview_.add_unfilled_slots(slots); }
+  void add_totals(const totals_facts& row) override { overview_.add_totals(row); }
+
+  bool compare_some() override {
+    if (!std::exchange(is_comparing_, true)) out_.totals_checked = overview_.compare();
+    return sums_.compare_some();
+  }
   std::optional<problem> failure() const override { return sums_.failure(); }
 
   verification report() const override {
@@ -391,6 +406,9 @@ class market_checker final : public checker {
 
   verification out_;
   comparisons sums_;
+  totals_checks overview_{sums_};
+  invoice_checks invoices_{sums_};
+  bool is_comparing_ = false;
   std::map<currency, std::map<account_kind, std::int64_t>> totals_;
 };
 

@@ -12,7 +12,8 @@ namespace resalehub::verify {
 
 BOOST_DEFINE_ENUM_CLASS(invariant, ledger_balanced, money_accounted, stock_accounted, orders_paid,
                         earnings_claimed_once, messages_dense, ratings_counted, projections_current,
-                        events_delivered, timers_punctual, refunds_attributed, labels_matched)
+                        events_delivered, timers_punctual, refunds_attributed, labels_matched,
+                        totals_counted, invoices_recounted, statements_complete, sellers_reported)
 
 struct mismatch {
   verify::invariant invariant;
@@ -48,8 +49,9 @@ struct verification {
   std::vector<mismatch> violations;  ///< at most `reported_mismatches_max`, like `in_flight`
   /// Mismatches that prove nothing, because one of the entities involved was at work.
   std::vector<mismatch> in_flight;
+  std::uint64_t totals_checked = 0;  ///< sums of the overview; 0 while they are being filled in
 };
 RESALEHUB_DESCRIBE(verification, entities_checked, transactions_checked, ledger, violations,
-                   in_flight)
+                   in_flight, totals_checked)
 
 }  // namespace resalehub::verify

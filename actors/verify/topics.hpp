@@ -45,6 +45,17 @@ enum class topic : std::uint8_t {
   review_count,
   message_count,
   highest_seq,
+  posted_sale,
+  posted_refunds,
+  invoiced_fee,
+  invoice_total,
+  series_owners,
+  posted_fees,
+  statement_source,
+  reported_sales,
+  counted_sale,
+  reported_year,
+  unreported_sales,
   feed_position,
 };
 
@@ -137,6 +148,26 @@ constexpr topic_rule rule_of(topic which) {
               "the rating differs from a recount of the public reviews"};
     case message_count: return {messages_dense, unchanged, sum_is_wrong, "the number of messages"};
     case highest_seq: return {messages_dense, unchanged, sum_is_wrong, "the highest seq"};
+    case posted_sale: return {totals_counted, unchanged, sum_is_wrong, "the posted sale"};
+    case posted_refunds:
+      return {totals_counted, unchanged, sum_is_wrong, "the sum of the posted refunds"};
+    case invoiced_fee:
+      return {invoices_recounted, always, claim_is_wrong, "the invoiced fee {}", true};
+    case invoice_total: return {invoices_recounted, always, claim_is_wrong, "the total {}", true};
+    case series_owners:
+      return {invoices_recounted, always, sum_is_wrong, "the number of people with the series {}"};
+    case posted_fees:
+      return {invoices_recounted, unchanged, sum_is_wrong, "the sum of the posted fees"};
+    case statement_source:
+      return {statements_complete, at_rest, text_only, "the statements of {} lack this source"};
+    case reported_sales:
+      return {sellers_reported, at_rest, claim_is_wrong, "the reported figure {}", true};
+    case counted_sale:
+      return {sellers_reported, at_rest, claim_is_wrong, "the counted {} of the sale"};
+    case reported_year:
+      return {sellers_reported, at_rest, text_only, "the tax record and the balance differ in {}",
+              true};
+    case unreported_sales: return {sellers_reported, at_rest, sum_is_wrong, "the number of {}"};
     case feed_position: break;
   }
   return {events_delivered, always, text_only, "events of partition {} have not arrived", true};

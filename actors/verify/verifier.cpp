@@ -27,6 +27,8 @@ verifier::verifier(std::uint32_t partitions, instant now) : partitions_(partitio
   add_ranges(ledger::transactions_index, small_rows_max);
   add_ranges(balance::items_index, small_rows_max);
   add_ranges(feed_index, large_rows_max);
+  add_ranges(unfilled_slots_index, small_rows_max);
+  add_ranges(totals_index, small_rows_max);
 }
 
 void verifier::add_ranges(std::string_view index, std::uint32_t limit) {
@@ -48,6 +50,10 @@ void verifier::add_row(const std::string& key, const std::string& value, fact_si
     facts.add_payout_item(decoded_row<balance::payout_item>(value));
   } else if (range.index == feed_index) {
     add_feed_row(value);
+  } else if (range.index == unfilled_slots_index) {
+    facts.add_unfilled_slots(decoded_row<std::uint32_t>(value));
+  } else if (range.index == totals_index) {
+    facts.add_totals({key, decoded_row<figure_sums>(value)});
   } else {
     ++messages_.count;
     messages_.last_seq = row_key::leading_number(key).value_or(0);
@@ -68,7 +74,9 @@ void verifier::add_feed_row(const std::string& value) {
 
 void verifier::end_page(std::size_t rows, fact_sink& facts) {
   const auto range = ranges_.front();
-  const bool is_last = range.index == audit_index ? rows == 0 : rows != range.limit;
+  const bool has_short_pages = range.index == audit_index || range.index == totals_index;
+  const bool is_last = has_short_pages ? rows == 0 : rows != range.limit;
+  if (range.index == unfilled_slots_index && rows == 0) facts.add_unfilled_slots(slots_max);
   if (is_last || feeds_.size() >= feed_accounts_max)
     for (const auto& [account, feed] : std::exchange(feeds_, {})) facts.add_feed(feed);
   if (is_last && !range.room.is_none())

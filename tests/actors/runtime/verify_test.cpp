@@ -76,6 +76,7 @@ damage lose(kind_prefix kind) {
     std::erase_if(facts.entities, [&](const auto& one) { return one.first.kind == kind; });
   };
 }
+void lose_totals(market_facts& facts) { facts.totals.clear(); }
 damage lose(ledger::reason why) {
   return [=](market_facts& facts) {
     std::erase_if(facts.transactions, [&](const auto& one) { return one.reason == why; });
@@ -167,6 +168,17 @@ TEST_CASE("every check of verify can fail, and names an entity", "[verify]") {
       {messages_dense, "room", "highest seq",
        [](auto& f) { ++f.messages.begin()->second.last_seq; }},
       {ratings_counted, "usr", "recount", lose(review_id::kind)},
+      {totals_counted, "ord", "posted sale is 0", lose(ledger::reason::sale)},
+      {totals_counted, "ord", "posted refunds",
+       change<order::state>("ord", [](auto& s) { s.reported.refunded = 1; })},
+      {totals_counted, "ord", "sales in EUR for 2026-02-02 is 0, not 1000", lose_totals},
+      {totals_counted, "ord", "orders in EUR in things for 2026-02 is 0", lose_totals},
+      {totals_counted, "usr", "new people", lose_totals},
+      {totals_counted, "lst", "new listings", lose_totals},
+      {totals_counted, "bks", "provider's fees in EUR",
+       [](auto& f) {
+         f.totals.at(0).sums[figure_name{figure::provider_fees, "EUR"}.key()] = 1;
+       }},
       {projections_current, "usr", "snapshot",
        [](auto& f) { first_of(f, "usr").audit.stale_projections = {"snapshot"}; }},
       {events_delivered, "usr", "not arrived", lose(event_log_id::kind)},
@@ -251,6 +263,8 @@ TEST_CASE("only the entities that a check depends on can excuse its mismatch", "
        change<listing::state>("lst", [](auto& s) { --s.sold; }),
        {"lst", "chk", "ord"}},
       {"recount", lose(review_id::kind), {"usr"}},
+      {"total of sales", lose_totals, {"ord"}, false},
+      {"total of new listings", lose_totals, {"lst"}, false},
   };
   const std::map<std::string, std::function<void(entity_facts&)>> activities{
       {"busy", [](auto& one) { one.audit.is_busy = true; }},
@@ -282,6 +296,16 @@ TEST_CASE("an entity that is deleted between the passes is no violation", "[veri
   const auto found = check_invariants(facts);
   CHECK(to_json(found.violations) == "[]");
   CHECK(found.entities_checked == facts.entities.size());
+}
+
+TEST_CASE("totals are not compared while they are being filled in", "[verify]") {
+  auto facts = facts_at_rest();
+  CHECK(check_invariants(facts).totals_checked > 0);
+  lose_totals(facts);
+  facts.unfilled_slots.at(1) = 1;
+  const auto found = check_invariants(facts);
+  CHECK(to_json(found.violations) == "[]");
+  CHECK(found.totals_checked == 0);
 }
 
 TEST_CASE("an event that has not arrived is in flight until it is due", "[verify]") {
