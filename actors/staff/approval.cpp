@@ -1,5 +1,6 @@
 #include "actors/staff/approval.hpp"
 
+#include "actors/accounts/staff_alert.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -34,12 +35,23 @@ result<send> send_to_subject(const details& wanted, const Command& c) {
   return send_to<std::variant<Command>>(*subject, c, "outcome");
 }
 
+dispute::resolve decision_of(const details& wanted) {
+  dispute::resolve_body body{.remedy = {.outcome = *wanted.outcome, .amount = wanted.amount},
+                             .final = wanted.final};
+  // The note is empty after the erasure of the requester.
+  if (wanted.note && !wanted.note->value.empty()) body.note = wanted.note->unmarked();
+  return {std::move(body)};
+}
+
 /// Returns the command for the subject. Refuses a field that the command would ignore, because the
 /// approver must see exactly what will happen.
 result<send> delivery_of(const details& wanted) {
   using enum operation;
   if (wanted.outcome.has_value() != (wanted.operation == resolve_dispute))
     return invalid_field("/outcome", code::validation_failed, "is needed exactly for a dispute");
+  if ((wanted.note || wanted.final) && wanted.operation != resolve_dispute)
+    return invalid_field(wanted.note ? "/note" : "/final", code::validation_failed,
+                         "is only for a dispute");
   const bool needs_amount =
       wanted.operation == write_off_debt || wanted.outcome == dispute::outcome::refund_partial;
   if (wanted.operation != refund_order && wanted.amount.has_value() != needs_amount)
@@ -51,10 +63,7 @@ result<send> delivery_of(const details& wanted) {
           wanted, order::refund{{.order_id = wanted.subject_id, .amount = wanted.amount}});
     case cancel_order: return send_to_subject<order_id>(wanted, order::cancel{});
     case mark_delivered: return send_to_subject<order_id>(wanted, order::mark_delivered{});
-    case resolve_dispute:
-      return send_to_subject<dispute_id>(
-          wanted,
-          dispute::resolve{{.remedy = {.outcome = *wanted.outcome, .amount = wanted.amount}}});
+    case resolve_dispute: return send_to_subject<dispute_id>(wanted, decision_of(wanted));
     case retry_payout: return send_to_subject<payout_id>(wanted, payout::retry{});
     case mark_payout_paid: return send_to_subject<payout_id>(wanted, payout::mark_paid{});
     case cancel_payout: return send_to_subject<payout_id>(wanted, payout::cancel{});
@@ -71,16 +80,25 @@ result<decision<event>> handle(const state& s, const submit& c, const context& c
   if (s.phase != phase::absent) return decision<event>{.reply = {.created = true}};
   if (c.details.operation == operation::write_off_debt && !has_timed_payouts(ctx.format))
     return *require_format(ctx.format, data_format);
-  TRY_VOID(delivery_of(c.details));
-  return decision<event>{
-      .events =
-          {submitted{.id = approval_id{ctx.self}, .details = c.details, .by = c.by, .at = ctx.now}},
-      .reply = {.created = true},
-      .effects = {set_timer_at<command>(expiry_timer, ctx.now + lifetime, expire{})}};
+  TRY(delivery, delivery_of(c.details));
+  decision<event> d{.events = {submitted{.id = approval_id{ctx.self},
+                                         .details = c.details,
+                                         .by = c.by,
+                                         .at = ctx.now}},
+                    .reply = {.created = true}};
+  if (c.is_alone) {
+    d.events.emplace_back(decided{.to = phase::approved, .by = c.by});
+    d.effects.emplace_back(std::move(delivery));
+    return d;
+  }
+  d.effects.emplace_back(set_timer_at<command>(expiry_timer, ctx.now + lifetime, expire{}));
+  if (has_office(ctx.format))
+    d.effects.emplace_back(user::find_staff(user::alert_topic::approval_requested));
+  return d;
 }
 
 result<decision<event>> handle(const state& s, const approve& c, const context&) {
-  if (c.by == s.requested_by)
+  if (c.by == s.requested_by && !c.is_alone)
     return problem{code::forbidden, "another person must approve your request"};
   if (s.decided_by == c.by && s.phase != phase::rejected) return decision<event>{};
   TRY(to, table.next(s.phase, c, role::staff));
@@ -102,6 +120,12 @@ result<decision<event>> handle(const state& s, const expire& c, const context&) 
 }
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context&) {
+  if (const auto topic = user::alert_topic_of(c)) {
+    decision<event> d;
+    const user::alert news{.topic = *topic, .subject = s.id, .deadline = s.created_at + lifetime};
+    if (s.phase == phase::pending) user::alert_staff(c, news, d.effects, s.requested_by);
+    return d;
+  }
   if (s.phase != phase::approved) return decision<event>{};
   if (c.refused) return decision<event>{.events = {refused{c.refused->code}}};
   return decision<event>{.events = {carried_out{}}};

@@ -1,7 +1,7 @@
 #pragma once
 /// A request of one member of staff to move money by hand, which a second one must approve. The
 /// approval then sends the command to the order, dispute or payout, and stores the outcome. It has
-/// the slot of the requester.
+/// the slot of the requester. The gateway decides who may act alone.
 
 #include "actors/accounts/person.hpp"
 #include "actors/entity/entity.hpp"
@@ -21,9 +21,12 @@ struct details {
   id_text subject_id;
   personal<text<1, 500>> reason;
   std::optional<price> amount = {};              ///< of a partial refund or a write-off
-  std::optional<dispute::outcome> outcome = {};  ///< for resolve_dispute
+  std::optional<dispute::outcome> outcome = {};  ///< for resolve_dispute, like the next two
+  /// Both sides of the dispute read this, unlike `reason`.
+  std::optional<personal<text<1, 4000, text_form::paragraph>>> note = {};
+  std::optional<bool> final = {};  ///< true excludes an appeal
 };
-RESALEHUB_DESCRIBE_GROUP(details, operation, subject_id, reason, amount, outcome)
+RESALEHUB_DESCRIBE_GROUP(details, operation, subject_id, reason, amount, outcome, note, final)
 
 // -- state ----------------------------------------------------------------------------------------
 
@@ -47,16 +50,18 @@ RESALEHUB_DESCRIBE(state, id, phase, details, requested_by, decided_by, failure,
 struct submit {
   approval::details details;
   user_id by;
+  bool is_alone = false;  ///< `by` also approves it
 };
-struct approve {  ///< Refused with forbidden if `by` has made the request.
+struct approve {  ///< Refused with forbidden if `by` has made the request, unless `is_alone`.
   user_id by;
+  bool is_alone = false;
 };
 struct reject {
   user_id by;
 };
 struct expire {};
-RESALEHUB_DESCRIBE(submit, details, by)
-RESALEHUB_DESCRIBE(approve, by)
+RESALEHUB_DESCRIBE(submit, details, by, is_alone)
+RESALEHUB_DESCRIBE(approve, by, is_alone)
 RESALEHUB_DESCRIBE(reject, by)
 
 // -- events ---------------------------------------------------------------------------------------

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/accounts/picture_use.hpp"
+#include "actors/accounts/staff_alert.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/decision_draft.hpp"
 #include "actors/entity/refusals.hpp"
@@ -64,6 +65,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::under_review, action<post_message>, role::buyer, phase::under_review},
     {phase::under_review, action<post_message>, role::seller, phase::under_review},
     {phase::under_review, action<post_message>, role::staff, phase::under_review},
+    {phase::under_review, action<ask_question>, role::staff, phase::under_review},
     {phase::under_review, action<add_evidence>, role::buyer, phase::under_review},
     {phase::under_review, action<add_evidence>, role::seller, phase::under_review},
     {phase::under_review, action<resolve>, role::staff, phase::resolved},
@@ -96,6 +98,11 @@ std::vector<std::string> allowed_actions(const state& s, role who) {
     std::erase(names, action<accept_proposal>);
   if (s.phase == phase::resolved && !s.may_appeal.contains(who)) names.clear();
   return names;
+}
+
+std::set<role> sides_of(addressee to) {
+  if (to == addressee::both) return {role::buyer, role::seller};
+  return {to == addressee::buyer ? role::buyer : role::seller};
 }
 
 std::optional<instant> deadline_of(const state& s) {
@@ -133,6 +140,14 @@ void apply_event(state& s, const advanced& e) {
 void apply_event(state& s, const statement_added& e) {
   ++s.authors[e.by].statements;
   s.authors[e.by].last_digest = e.digest;
+  s.asked.erase(e.by);
+}
+void apply_event(state& s, const question_asked& e) {
+  apply_event(s, statement_added{.by = role::staff, .digest = {}});
+  for (const auto side : sides_of(e.to)) {
+    s.asked.insert(side);
+    s.authors[side].last_digest = {};  // the answer may repeat the side's last message
+  }
 }
 void apply_event(state& s, const proposed& e) {
   // Only a proposal that answers the other side extends the deadline.
@@ -144,6 +159,7 @@ void apply_event(state& s, const decided& e) {
   s.last_action.clear();
   s.resolution = e.resolution;
   s.may_appeal = e.may_appeal;
+  s.asked.clear();
 }
 void apply_event(state& s, const appeal_waived& e) {
   s.last_action = action<accept_decision>;
@@ -235,14 +251,17 @@ refusal handle(draft& d, const open& c) {
   return handle(d, c.report);
 }
 
+refusal check_statement_limit(draft& d) {
+  if (d.s.authors[d.who].statements < statements_max) return {};
+  return problem{code::limit_exceeded, "you cannot add more to this dispute"}.with("max",
+                                                                                   statements_max);
+}
+
 refusal add_statement(draft& d, std::string index, const std::string& text,
                       const picture::id_list& pictures = {}) {
   const auto digest = derive_request_id(index, pictures.empty() ? text : text + packed(pictures));
-  const auto so_far = d.s.authors[d.who];
-  if (so_far.last_digest == digest) return {};
-  if (so_far.statements == statements_max)
-    return problem{code::limit_exceeded, "you cannot add more to this dispute"}.with(
-        "max", statements_max);
+  if (d.s.authors[d.who].last_digest == digest) return {};
+  TRY_VOID(check_statement_limit(d));
   const auto photos = std::ranges::count(d.s.photos, d.who, &photo::by) + std::ssize(pictures);
   if (!pictures.empty() && photos > photos_max)
     return problem{code::limit_exceeded, "you cannot add more photos to this dispute"}.with(
@@ -256,6 +275,15 @@ refusal add_statement(draft& d, std::string index, const std::string& text,
 }
 refusal handle(draft& d, const post_message& c) {
   return add_statement(d, messages_index(d.s.details.id), c.body.text.value);
+}
+refusal handle(draft& d, const ask_question& c) {
+  if (!has_office(d.ctx.format)) return require_format(d.ctx.format, data_format);
+  TRY_VOID(check_statement_limit(d));
+  d.add(question_asked{c.body.to});
+  d.store(
+      messages_index(d.s.details.id),
+      {.by = d.who, .text = c.body.text.value, .created_at = d.ctx.now, .question_to = c.body.to});
+  return {};
 }
 refusal handle(draft& d, const add_evidence& c) {
   const auto pictures = c.body.photos.value_or(picture::id_list{});
@@ -325,6 +353,17 @@ refusal handle(draft& d, const expire& c) {
   return {};
 }
 
+refusal handle(draft& d, const receive_answer& c) {
+  const auto topic = user::alert_topic_of(c);
+  if (!topic || d.s.phase != phase::under_review) return {};
+  const user::alert news{.topic = *topic,
+                         .subject = d.s.details.id,
+                         .deadline = d.s.deadline,
+                         .amount = d.s.details.amount};
+  user::alert_staff(c, news, d.made.effects);
+  return {};
+}
+
 /// Handles the commands that only change the phase: escalate, withdraw and appeal.
 template <class Command>
 refusal handle(draft& d, const Command&) {
@@ -365,18 +404,27 @@ void add_effects_of_change(const state& before, const state& s, std::vector<effe
     effects.push_back(push{.channel = user_channel(side), .type = "dispute.updated", .body = {}});
 }
 
+void alert_staff_of_change(const state& before, draft& d) {
+  if (d.s.phase != phase::under_review || !has_office(d.ctx.format)) return;
+  if (before.phase != phase::under_review)
+    d.add_effect(user::find_staff(user::alert_topic::dispute_escalated));
+  else if (!before.asked.empty() && d.s.asked.empty())
+    d.add_effect(user::find_staff(user::alert_topic::dispute_answered));
+}
+
 }  // namespace
 
 RESALEHUB_SENDERS(
     sent<add_evidence, propose, accept_proposal, escalate, withdraw, appeal, accept_decision>{
         sent_by::person},
-    sent<post_message>{sent_by::person | sent_by::operator_},
+    sent<post_message>{sent_by::person | sent_by::operator_}, sent<ask_question>{sent_by::staff},
     sent<resolve>{sent_by::operator_ | sent_by::entity<approval_id>},
-    sent<open, report_order>{sent_by::entity<order_id>}, sent<expire>{sent_by::self})
+    sent<open, report_order>{sent_by::entity<order_id>},
+    sent<expire, receive_answer>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   draft d{{.s = s, .ctx = ctx}, role::system, action_of(c)};
-  if (is_one_of<open, report_order, expire>(c)) {
+  if (is_one_of<open, report_order, expire, receive_answer>(c)) {
     d.made.reply = empty_reply();
   } else {
     const auto who = role_of(s, ctx.caller);
@@ -395,6 +443,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   if (!d.made.events.empty() && d.s.phase != phase::absent) {
     close_if_final(d);
     add_effects_of_change(s, d.s, d.made.effects);
+    alert_staff_of_change(s, d);
   }
   return std::move(d.made);
 }
@@ -414,7 +463,8 @@ view view_of(const state& s, const entity_id& viewer) {
           .chargeback_open = s.reported.is_chargeback_open,
           .version = s.version,
           .allowed_actions = allowed_actions(s, role_of(s, viewer).value_or(role::anyone)),
-          .photos = std::move(photos)};
+          .photos = std::move(photos),
+          .awaits_answer_from = std::vector<role>(s.asked.begin(), s.asked.end())};
 }
 
 view first_view(const open& c, const entity_id& viewer) {
@@ -451,8 +501,9 @@ constexpr auto types = make_event_types<event_data>(
     {
         {"dispute.opened", "A dispute about an order was opened."},
         {"dispute.responded", "A message or evidence was added to a dispute."},
+        {"dispute.question_asked", "Staff asked a question. Only the sides that it asks get this."},
         {"dispute.proposed", "One side of a dispute proposed an outcome."},
-        {"dispute.escalated", "A dispute waits for the decision of an operator."},
+        {"dispute.escalated", "A dispute waits for the decision of staff or an operator."},
         {"dispute.resolved",
          "A dispute has an outcome. It can be appealed if there is a deadline."},
         {"dispute.appealed", "One side appealed the decision of a dispute."},
@@ -462,7 +513,7 @@ constexpr auto types = make_event_types<event_data>(
     R"({"title":"City bicycle, 28 inches","by":"buyer"})");
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
-  const auto add = [&](event_name<event_data> type, role by) {
+  const auto add = [&](event_name<event_data> type, role by, addressee to = addressee::both) {
     const bool is_final = s.resolution && s.may_appeal.empty();
     event_data data{.order_id = s.details.order_id,
                     .buyer_id = s.details.buyer.id,
@@ -479,12 +530,16 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
       if (s.phase == phase::closed && s.resolution->basis != basis::repaid)
         data.follows_decision = true;
     }
-    feed.add(type, data, {s.details.buyer.id, s.details.seller.id});
+    feed.add(type, data,
+             {to != addressee::seller ? s.details.buyer.id : user_id{},
+              to != addressee::buyer ? s.details.seller.id : user_id{}});
   };
   if (std::holds_alternative<opened>(e)) add(types["dispute.opened"], s.details.opened_by);
   if (std::holds_alternative<referred>(e)) add(types["dispute.escalated"], s.details.opened_by);
   if (std::holds_alternative<became_final>(e)) add(types["dispute.closed"], role::system);
   if (const auto* one = std::get_if<statement_added>(&e)) add(types["dispute.responded"], one->by);
+  if (const auto* one = std::get_if<question_asked>(&e))
+    add(types["dispute.question_asked"], role::staff, one->to);
   if (const auto* one = std::get_if<proposed>(&e)) add(types["dispute.proposed"], one->proposal.by);
   const auto* step = std::get_if<advanced>(&e);
   if (step == nullptr) return;
@@ -500,7 +555,8 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 std::vector<user_id> data_owners(const state& s) {
   return {s.details.buyer.id, s.details.seller.id};
 }
-/// The texts of operators are about the buyer's purchase, and are erased with the buyer's.
+/// The texts of staff and operators are about the buyer's purchase, and are erased with the
+/// buyer's.
 user_id data_owner(const state& s, role author) {
   return author == role::seller ? s.details.seller.id : s.details.buyer.id;
 }

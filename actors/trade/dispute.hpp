@@ -1,8 +1,8 @@
 #pragma once
 /// A dispute about an order (docs/market/orders.md). The order opens it; the buyer and the seller
-/// negotiate; an operator decides if they do not agree. Messages
-/// and evidence are stored rows. They name photos by a path with a number, because the id of a
-/// picture from the chat is also its public address.
+/// negotiate; staff or an operator decide if they do not agree. Messages and evidence are stored
+/// rows. They name photos by a path with a number, because the id of a picture from the chat is
+/// also its public address.
 ///
 /// A dispute moves no money. It sends its outcome to the order when the outcome can no longer be
 /// appealed and no chargeback is open, so that no refund has to be taken back.
@@ -27,7 +27,7 @@ inline constexpr std::int64_t proposals_max = 10;
 inline constexpr std::int64_t statements_max = 100;
 inline constexpr std::int64_t photos_max = 60;
 
-/// The disputes that wait for an operator, the most urgent first. The rows have no value.
+/// The disputes that wait for a decision, the most urgent first. The rows have no value.
 inline constexpr std::string_view review_index = "disputes/review";
 /// The rows of these indexes are `statement`s, oldest first.
 std::string messages_index(const dispute_id& id);
@@ -52,6 +52,10 @@ RESALEHUB_DESCRIBE_GROUP(details, id, order_id, buyer, seller, title, amount, cl
 struct text_body {
   resalehub::text<1, 4000, text_form::paragraph> text;
 };
+struct question_body {
+  addressee to;
+  resalehub::text<1, 4000, text_form::paragraph> text;
+};
 /// Evidence needs a text, photos or both.
 struct evidence_body {
   std::optional<resalehub::text<1, 4000, text_form::paragraph>> text = {};
@@ -66,6 +70,7 @@ struct acceptance_body {
   bounded_integer<1, 2 * proposals_max> number;
 };
 RESALEHUB_DESCRIBE(text_body, text)
+RESALEHUB_DESCRIBE(question_body, to, text)
 RESALEHUB_DESCRIBE(evidence_body, text, photos)
 RESALEHUB_DESCRIBE_GROUP(remedy, outcome, amount)
 RESALEHUB_DESCRIBE(acceptance_body, number)
@@ -136,10 +141,11 @@ struct state {
   report_order reported;
   std::uint64_t version = 0;
   std::vector<photo> photos;  ///< numbered from 1
-  static constexpr std::string_view packed_only_if_set[] = {"photos"};
+  std::set<role> asked;       ///< the sides that have written nothing since a question to them
+  static constexpr std::string_view packed_only_if_set[] = {"photos", "asked"};
 };
 RESALEHUB_DESCRIBE(state, details, terms, phase, last_action, deadline, proposals, authors,
-                   resolution, may_appeal, reported, version, photos)
+                   resolution, may_appeal, reported, version, photos, asked)
 
 // -- commands: people get the view, the order and the timer an empty reply ------------------------
 
@@ -152,6 +158,9 @@ struct open {  ///< Sent by the order.
 };
 struct post_message {
   text_body body;
+};
+struct ask_question {  ///< Sent by staff, from data format 7 on. Both sides can read it.
+  question_body body;
 };
 struct add_evidence {
   evidence_body body;
@@ -174,6 +183,7 @@ struct expire {
 };
 RESALEHUB_DESCRIBE(open, details, terms, report, conversation, photos)
 RESALEHUB_DESCRIBE(post_message, body)
+RESALEHUB_DESCRIBE(ask_question, body)
 RESALEHUB_DESCRIBE(add_evidence, body)
 RESALEHUB_DESCRIBE(propose, body)
 RESALEHUB_DESCRIBE(accept_proposal, body)
@@ -214,8 +224,13 @@ struct order_reported {
 struct photos_added {
   std::vector<photo> photos;
 };
-using event = std::variant<opened, referred, advanced, statement_added, proposed, decided,
-                           appeal_waived, became_final, order_reported, photos_added>;
+struct question_asked {
+  addressee to;
+};
+using event =
+    std::variant<opened, referred, advanced, statement_added, proposed, decided, appeal_waived,
+                 became_final, order_reported, photos_added, question_asked>;
+RESALEHUB_DESCRIBE(question_asked, to)
 RESALEHUB_DESCRIBE(photos_added, photos)
 RESALEHUB_DESCRIBE(opened, details, terms)
 RESALEHUB_DESCRIBE(advanced, action, to, by, at)
@@ -242,7 +257,8 @@ struct view {
   bool chargeback_open;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
-  std::vector<std::string> photos = {};  ///< paths of those that came with the claim
+  std::vector<std::string> photos = {};       ///< paths of those that came with the claim
+  std::vector<role> awaits_answer_from = {};  ///< the sides that staff have asked a question
 };
 /// Body of the live message "dispute.updated".
 struct dispute_updated {
@@ -266,7 +282,7 @@ struct event_data {
   static constexpr std::string_view packed_only_if_set[] = {"refund", "follows_decision"};
 };
 RESALEHUB_DESCRIBE(view, details, status, deadline_at, proposals, resolution, chargeback_open,
-                   version, allowed_actions, photos)
+                   version, allowed_actions, photos, awaits_answer_from)
 RESALEHUB_DESCRIBE(dispute_updated, dispute_id, order_id, status)
 RESALEHUB_DESCRIBE(event_data, order_id, buyer_id, seller_id, title, amount, by, deadline_at,
                    outcome, refund, follows_decision)
@@ -277,8 +293,8 @@ view first_view(const open& c, const entity_id& viewer);
 RESALEHUB_PROTOCOL(
     dispute_id, view,
     command_list<client_reply<view, post_message, add_evidence, propose, accept_proposal, escalate,
-                              withdraw, resolve, appeal, accept_decision>,
-                 no_reply<open, report_order, expire>>,
+                              withdraw, resolve, appeal, accept_decision, ask_question>,
+                 no_reply<open, report_order, expire, receive_answer>>,
     query_list<client_reply<view, read>, internal_reply<photo, read_photo>>)
 
 }  // namespace resalehub::dispute

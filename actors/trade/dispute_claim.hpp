@@ -27,6 +27,8 @@ struct claim {
 };
 RESALEHUB_DESCRIBE_GROUP(claim, reason, desired_outcome, description)
 
+BOOST_DEFINE_ENUM_CLASS(addressee, both, buyer, seller)
+
 /// A message or a piece of evidence. It never changes.
 struct statement {
   role by;
@@ -34,8 +36,10 @@ struct statement {
   instant created_at;
   bool from_chat = false;  ///< a copy of a chat message, made when the dispute was opened
   personal<std::vector<std::string>> photos = {};  ///< paths
+  std::optional<addressee> question_to = {};       ///< set for a question of staff
+  static constexpr std::string_view packed_only_if_set[] = {"question_to"};
 };
-RESALEHUB_DESCRIBE(statement, by, text, created_at, from_chat, photos)
+RESALEHUB_DESCRIBE(statement, by, text, created_at, from_chat, photos, question_to)
 
 /// A photo with which a dispute starts.
 struct attachment {

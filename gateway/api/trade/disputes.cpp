@@ -54,6 +54,13 @@ handler_result add_dispute_evidence(request_context& context, const dispute::evi
   co_return co_await context.relay_to_path(command);
 }
 
+handler_result ask_dispute_question(request_context& context, const dispute::question_body& body) {
+  if (const auto format = context.services().ports.entities.cluster_format(); !has_office(format))
+    co_return *require_format(format, data_format);
+  const dispute::ask_question command{body};
+  co_return co_await context.relay_to_path(command);
+}
+
 /// A row of an earlier version lacks `photos`, so it is not passed on as it is stored.
 result<document_ptr> dispute_statement_of(listed_row& row) {
   TRY(one, decode_any_format<dispute::statement>(row.value));
@@ -108,6 +115,12 @@ api_resource dispute_routes() {
                                   .summary = "Returns a photo of a dispute.",
                                   .handler = read_dispute_photo});
   };
+  const auto under_review = [](std::string_view pattern) {
+    return list_route<dispute::view>(
+        {.at = {get, pattern},
+         .summary = "Lists the disputes under review, the most urgent first.",
+         .handler = list_disputes_under_review});
+  };
   const auto step = [](std::string_view pattern, std::string_view summary) {
     return route{.at = {post, pattern},
                  .summary = summary,
@@ -116,8 +129,8 @@ api_resource dispute_routes() {
   return {
       .name = "Disputes",
       .description =
-          "In a dispute, the buyer and the seller of an order agree on an outcome, or an operator "
-          "decides. The outcome is carried out when the dispute is closed.",
+          "In a dispute, the buyer and the seller of an order agree on an outcome, or staff "
+          "decide. The outcome is carried out when the dispute is closed.",
       .scope = "orders",
       .path_parameters = {{"id", "The id of the dispute, or of the order."},
                           {"number", "The number of the photo, from 1."}},
@@ -130,6 +143,8 @@ api_resource dispute_routes() {
         "text": "The box had a hole when it arrived.",
         "by": "buyer",
         "photos": [],
+        "question_to": null,
+        "awaits_answer_from": [],
         "opened_by": "buyer",
         "allowed_actions": []
       })",
@@ -154,7 +169,7 @@ api_resource dispute_routes() {
               step("/v1/disputes/{id}/accept-proposal",
                    "Accepts the latest proposal of the other side.")),
           api::command<dispute::escalate>(
-              step("/v1/disputes/{id}/escalate", "Asks an operator to decide.")),
+              step("/v1/disputes/{id}/escalate", "Asks staff to decide.")),
           api::command<dispute::withdraw>(step(
               "/v1/disputes/{id}/withdraw", "Withdraws a dispute. The order counts as received.")),
           api::command<dispute::appeal>(
@@ -162,18 +177,27 @@ api_resource dispute_routes() {
           api::command<dispute::accept_decision>(
               step("/v1/disputes/{id}/accept-decision", "Gives up the right to appeal.")),
 
+          support_route(under_review("/v1/admin/disputes")),
           api::query<dispute::read>({.at = {get, "/v1/admin/disputes/{id}"},
                                      .summary = "Returns any dispute.",
                                      .caller = access::support}),
           support_route(
               list("/v1/admin/disputes/{id}/evidence", "Lists the evidence of any dispute.")),
+          support_route(
+              list("/v1/admin/disputes/{id}/messages", "Lists the messages of any dispute.")),
+          {.at = {post, "/v1/admin/disputes/{id}/questions"},
+           .summary = "Asks one side of a dispute under review a question, or both.",
+           .description = "Both sides can read it among the messages. A side stays in "
+                          "`awaits_answer_from` until it adds a message or evidence.",
+           .caller = access::support,
+           .key = idempotency_key_rule::required,
+           .handler = with_body<ask_dispute_question>,
+           .responses = {json_response_spec<dispute::view>()},
+           .problems = {code::invalid_transition, code::limit_exceeded}},
           support_route(photo("/v1/admin/disputes/{id}/photos/{number}")),
           admin_route(photo("/admin/disputes/{id}/photos/{number}")),
           admin_route(opening("/admin/orders/{id}/disputes")),
-          admin_route(list_route<dispute::view>(
-              {.at = {get, "/admin/disputes"},
-               .summary = "Lists the disputes under review, the most urgent first.",
-               .handler = list_disputes_under_review})),
+          admin_route(under_review("/admin/disputes")),
           admin_route(api::query<dispute::read>(
               {.at = {get, "/admin/disputes/{id}"}, .summary = "Returns any dispute."})),
           admin_route(list("/admin/disputes/{id}/messages", "Lists the messages of a dispute.")),

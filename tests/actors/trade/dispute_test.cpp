@@ -1,6 +1,8 @@
 #include "actors/trade/dispute.hpp"
 
 #include "actors/accounts/picture_use.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/ports/index_rows.hpp"
 #include "actors/trade/order.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
@@ -45,6 +47,7 @@ TEST_CASE("a dispute takes every transition of its table and no other", "[disput
         {role::saga, sale, opening()},
         {role::saga, sale, opening(role::staff)},
         {role::saga, sale, report_order{.version = 1, .is_repaid = true}},
+        {role::staff, staff_caller, ask_question{{addressee::both, "Why?"}}},
         {role::system, self, expire{s.deadline}},
         {role::system, self, expire{noon + days{60}}}};
     for (const auto& c :
@@ -152,6 +155,48 @@ TEST_CASE("each side of a dispute has its own limit of photos", "[dispute]") {
   CHECK(one.when(ann, photos_from(100, 1)).state().photos.back().by == role::seller);
 }
 
+TEST_CASE("a question of staff waits for each side that it asks", "[dispute]") {
+  const ask_question why{{addressee::both, "Why?"}};
+  fresh().when(staff_caller, why).refused(code::invalid_transition);
+  in_review().when(bob, why).refused(code::not_found);
+  auto one = in_review().after(bob, post_message{{"No"}});
+  const auto row = one.when(staff_caller, why).effects<store_row>().at(0);
+  CHECK(decode_any_format<statement>(row.value)->question_to == addressee::both);
+  one.after(staff_caller, why);
+  CHECK(one.when(bob, post_message{{"No"}}).effects<call_port>().empty());
+  one.after(bob, post_message{{"No"}});
+  CHECK(view_of(one.state(), bob).awaits_answer_from == std::vector{role::seller});
+  CHECK(one.when(ann, add_evidence{{"Look"}}).effects<call_port>().at(0).tag == "dispute_answered");
+  CHECK(one.when(staff, resolve{{nothing}}).state().asked.empty());
+  for (auto n = statements_max; n > 1; --n) one.after(staff_caller, why);
+  one.when(staff_caller, why).refused(code::limit_exceeded);
+}
+
+TEST_CASE("a dispute alerts all staff whenever its review begins", "[dispute]") {
+  for (const auto& d : {fresh().when(bob, escalate{}), fresh().when(self, expire{noon + days{3}}),
+                        absent().when(sale, opening(role::seller)),
+                        in_review().after(staff, resolve{{nothing}}).when(bob, appeal{})})
+    CHECK(d.effects<call_port>().at(0).tag == "dispute_escalated");
+  index_rows_page page;
+  for (std::uint8_t n = 1; n <= 100; ++n) page.emplace_back(row_key::of_id(nth<user_id>(n)), "");
+  const receive_answer found{"dispute_escalated", packed(page)};
+  const auto d = in_review().when(self, found);
+  CHECK(d.then().effects<send>().size() == 100);
+  CHECK(unpack_trusted<index_rows_request>(d.effects<call_port>().at(0).request).after ==
+        page.back().first);
+  CHECK(in_review().after(staff, resolve{{nothing}}).when(self, found).made().effects.empty());
+}
+
+TEST_CASE("a dispute of data format 6 neither alerts staff nor takes their questions",
+          "[dispute]") {
+  auto ctx = fresh().context_of(bob);
+  ctx.format = 6;
+  const auto escalated = call_decide(fresh().state(), command{escalate{}}, ctx);
+  for (const auto& one : escalated->effects) CHECK_FALSE(std::holds_alternative<call_port>(one));
+  ctx.caller = staff_caller;
+  CHECK_FALSE(call_decide(in_review().state(), command{ask_question{{addressee::both, "?"}}}, ctx));
+}
+
 TEST_CASE("golden bytes of dispute events decode", "[dispute]") {
   check_golden<event>(
       "dispute",
@@ -160,7 +205,7 @@ TEST_CASE("golden bytes of dispute events decode", "[dispute]") {
        statement_added{role::buyer, nth_request(1)}, proposed{{1, role::seller, part, noon}},
        decided{{part, basis::decision, "Scratched", noon}, {role::buyer}},
        appeal_waived{role::buyer}, became_final{}, order_reported{{1, true, false}},
-       photos_added{{{nth<picture_id>(1), role::buyer, true}}}});
+       photos_added{{{nth<picture_id>(1), role::buyer, true}}}, question_asked{addressee::seller}});
 }
 
 }  // namespace resalehub::dispute

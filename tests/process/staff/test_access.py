@@ -81,6 +81,16 @@ def test_moving_money_by_hand_takes_two_people(market, seller, buyer):
     approve(market, "resolve_dispute", dispute, outcome="release")
 
 
+def test_an_administrator_needs_a_second_person_if_an_operator_does(market, seller, buyer):
+    owner = market.staff("administrator").api
+    [order] = buyer.buy(seller.sell())["order_ids"]
+    body = {"operation": "cancel_order", "subject_id": order, "reason": "Agreed"}
+    assert owner.get("/v1/admin/approval-rules").json == {"may_act_alone": False}
+    owner.post_with_key("/v1/admin/approvals/alone", body).expect_problem(403, "forbidden")
+    made = owner.post_with_key("/v1/admin/approvals", body).expect(201)
+    owner.post(f"/v1/admin/approvals/{made['id']}/approve-alone").expect_problem(403, "forbidden")
+
+
 def test_two_people_retry_a_failed_payout(market, seller, buyer):
     onboard(seller, "refuses")
     earn(seller, buyer)

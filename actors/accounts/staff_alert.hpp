@@ -1,0 +1,35 @@
+#pragma once
+/// Notifies support that work is waiting. The entity that has the work reads the index of the staff
+/// and sends an `alert` to each account. The account knows its roles, and turns the alert into a
+/// public event of its own. Values and pure functions, any thread.
+
+#include "actors/entity/entity.hpp"
+#include "actors/entity/ids.hpp"
+#include "base/money.hpp"
+
+namespace resalehub::user {
+
+BOOST_DEFINE_ENUM_CLASS(alert_topic, dispute_escalated, dispute_answered, approval_requested)
+
+/// A command with an empty reply. An account without the role `support` ignores it.
+struct alert {
+  alert_topic topic;
+  entity_id subject;  ///< the dispute or the approval
+  instant deadline;
+  std::optional<money> amount = {};  ///< in dispute
+};
+struct alerted {
+  user::alert alert;
+};
+RESALEHUB_DESCRIBE(alert, topic, subject, deadline, amount)
+RESALEHUB_DESCRIBE(alerted, alert)
+
+/// Reads a page of the staff, from data format 7 on. Pass the answer to `alert_staff`.
+call_port find_staff(alert_topic topic, std::string after = {});
+/// Returns nothing if this is no answer to `find_staff`.
+std::optional<alert_topic> alert_topic_of(const receive_answer& answer);
+/// Sends the alert to the accounts of the page, and reads the next page if there may be one.
+void alert_staff(const receive_answer& page, const alert& news, std::vector<effect>& effects,
+                 const user_id& except = {});
+
+}  // namespace resalehub::user
