@@ -8,8 +8,8 @@ export const queryClient = new QueryClient({ defaultOptions: { queries: { retry:
 export class TokenNeeded extends Error {}
 export class Conflict extends Error {}
 
-export async function call<T>(path: string, method = 'GET', body?: object, fields?: HeadersInit): Promise<T> {
-  const headers = new Headers(fields);
+export async function call<T>(path: string, method = 'GET', body?: object): Promise<T> {
+  const headers = new Headers();
   const token = sessionStorage.getItem('admin_token');
   if (token) headers.set('Authorization', `Bearer ${token}`);
   if (body) headers.set('Content-Type', 'application/json');
@@ -18,19 +18,10 @@ export async function call<T>(path: string, method = 'GET', body?: object, field
     throw new Error('This node does not respond.');
   });
   if (response.status === 401) throw new TokenNeeded(token ? 'This is not the admin token.' : '');
-  if (response.status === 412) throw new Error('This has changed since you read it. Reload the page.');
   const content = await (response.headers.get('Content-Type')?.includes('json') ? response.json() : response.text());
   if (response.status === 409) throw new Conflict(content.detail);
   if (!response.ok) throw new Error(content.errors?.[0]?.detail ?? content.detail ?? `Status ${response.status}`);
   return content;
-}
-
-export async function fetchFile(path: string): Promise<Blob> {
-  const token = sessionStorage.getItem('admin_token');
-  const headers: HeadersInit = token ? { Authorization: `Bearer ${token}` } : {};
-  const response = await fetch(path, { headers, signal: AbortSignal.timeout(15_000) });
-  if (!response.ok) throw new Error(`Status ${response.status}`);
-  return response.blob();
 }
 
 export const pollMs = 1000;

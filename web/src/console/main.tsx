@@ -7,15 +7,15 @@ import { QueryClientProvider } from '@tanstack/react-query';
 import { useSyncExternalStore } from 'react';
 import { createRoot } from 'react-dom/client';
 
+import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
-import { queryClient, TokenNeeded, useAdmin } from './admin';
+import { call, queryClient, TokenNeeded, useAdmin } from './admin';
 import { Cluster } from './cluster';
-import { DisputeList, DisputePage } from './disputes';
 import { Entity } from './entity';
 import { Alert, withFields } from './parts';
 import { Sandbox } from './sandbox';
 
-const tabs = { cluster: 'Cluster', disputes: 'Disputes', sandbox: 'Sandbox' };
+const tabs = { cluster: 'Cluster', sandbox: 'Sandbox' };
 
 function watchAddress(listener: () => void) {
   addEventListener('hashchange', listener);
@@ -41,16 +41,40 @@ function TokenForm({ error }: { error: Error }) {
   );
 }
 
+/** For bookmarks of the desk that the console used to have. */
+function DisputesHaveMoved({ id }: { id?: string }) {
+  return (
+    <>
+      <h1>Disputes are decided in the shop</h1>
+      <p>
+        Open <code>/staff/disputes{id && `/${id}`}</code> there, with an account that has a role:{' '}
+        <code>resalehub ctl roles EMAIL administrator</code>. The routes below <code>/admin/disputes</code> still work.
+      </p>
+    </>
+  );
+}
+
+async function inspect(typed: string) {
+  let id = typed;
+  if (typed.includes('@')) {
+    const [account] = (await call<{ data: { id: string }[] }>(`/admin/users?email=${encodeURIComponent(typed)}`)).data;
+    if (!account) throw new Error('No account has this email address.');
+    id = account.id;
+  }
+  location.hash = `entities/${id}`;
+}
+
 function Console() {
   // Only word characters pass, because the parts go into the paths of requests.
   const [page = 'cluster', id, version] = useSyncExternalStore(watchAddress, () => location.hash).match(/\w+/g) ?? [];
   const access = useAdmin('/healthz');
+  const search = useAction(inspect);
 
   function content() {
     if (access.isPending) return null;
     if (access.error instanceof TokenNeeded) return <TokenForm error={access.error} />;
     if (page === 'entities' && id) return <Entity key={id} id={id} asOf={Number(version ?? 0)} />;
-    if (page === 'disputes') return id ? <DisputePage key={id} id={id} /> : <DisputeList />;
+    if (page === 'disputes') return <DisputesHaveMoved id={id} />;
     return page === 'sandbox' ? <Sandbox /> : <Cluster />;
   }
 
@@ -65,12 +89,15 @@ function Console() {
             </a>
           ))}
         </nav>
-        <form role="search" onSubmit={withFields(({ entity = '' }) => (location.hash = `entities/${entity.trim()}`))}>
-          <input name="entity" aria-label="Id of an entity" placeholder="Id of an order, listing, user…" required />
+        <form role="search" onSubmit={withFields(({ entity = '' }) => search.run(entity.trim()))}>
+          <input name="entity" aria-label="Id of an entity" placeholder="Any id, or an email address" required />
           <Button type="submit">Inspect</Button>
         </form>
       </header>
-      <main>{content()}</main>
+      <main>
+        <Alert error={search.error} />
+        {content()}
+      </main>
     </>
   );
 }

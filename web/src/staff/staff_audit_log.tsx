@@ -1,6 +1,7 @@
-/** The audit log, newest first. It has only ids; the names are looked up here. */
-import { useQuery } from '@tanstack/react-query';
-import { Link, useSearchParams } from 'react-router-dom';
+/** The audit log, newest first. */
+import './desks/desks.css';
+
+import { useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
 import { useToolTexts } from '../texts/tool_texts';
@@ -8,6 +9,7 @@ import { formatMoment, useFilter } from '../ui/access';
 import { Field, Form } from '../ui/forms/form';
 import { Rows, usePages } from '../ui/rows';
 import { StaffPage } from '../ui/staff';
+import { AuditSentence } from './desks/audit_sentence';
 
 export default function StaffAuditLog() {
   const t = useToolTexts().staff;
@@ -19,7 +21,7 @@ export default function StaffAuditLog() {
   );
   return (
     <StaffPage title={t.auditLog}>
-      <div className="access">
+      <div className="access audit-log">
         <Form
           key={about}
           submit={t.find}
@@ -32,23 +34,13 @@ export default function StaffAuditLog() {
           {topics}
           <Rows query={blocks} none={t.nothing}>
             {({ hash, entries }) =>
-              [...entries].reverse().map(({ at, action, actor_id, subject_id, detail }, index) => (
+              [...entries].reverse().map((entry, index) => (
                 <li key={hash + index} className="row">
                   <span className="row-text">
-                    <strong>{action}</strong>
-                    <span>
-                      {actor_id && actor_id !== subject_id && (
-                        <>
-                          <Named id={actor_id} /> →{' '}
-                        </>
-                      )}
-                      {!actor_id && topic === 'staff' && `${t.operator} → `}
-                      <Named id={subject_id} />
-                    </span>
-                    <span className="quiet">{detail}</span>
+                    <AuditSentence entry={entry} />
                   </span>
-                  <time className="quiet" dateTime={at}>
-                    {formatMoment(at)}
+                  <time className="quiet" dateTime={entry.at}>
+                    {formatMoment(entry.at)}
                   </time>
                 </li>
               ))
@@ -58,13 +50,4 @@ export default function StaffAuditLog() {
       </div>
     </StaffPage>
   );
-}
-
-function Named({ id }: { id: string }) {
-  const person = useQuery({
-    queryKey: ['audited person', id],
-    queryFn: () => bodyOf(api.GET('/v1/users/{id}', { params: { path: { id } } })),
-    enabled: id.startsWith('usr_'),
-  }).data;
-  return person ? <Link to={`/staff/people/${id}`}>{person.display_name}</Link> : id;
 }

@@ -2,20 +2,21 @@
 import './order.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
+import { useEffect } from 'react';
 import { Link, useParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
-import { orderQuery, useMe } from '../api/queries';
-import type { Dispute, Remedy, StatementPage } from '../api/types';
-import { storefront } from '../market/storefront';
+import { orderQuery, reload, useMe } from '../api/queries';
+import type { Dispute, StatementPage } from '../api/types';
 import { formatMoney } from '../texts/format';
 import { type Texts, useTexts } from '../texts/language';
 import { Field, Form } from '../ui/forms/form';
 import { More } from '../ui/more';
-import { amountOf, NextStep, OneOf, type Step } from '../ui/next_step';
+import { NextStep, type Step } from '../ui/next_step';
 import { Load, Loading, Page } from '../ui/page';
 import { usePages } from '../ui/rows';
+import { RemedyFields, remedyIn } from './dispute_remedy';
+import { nameOf, questionLabel, remedyText } from './dispute_texts';
 import { Fact, formatMoment, orderNumber } from './order_facts';
 import { OrderLines } from './order_items';
 import { PrivatePhotos, usePhotos } from './order_photos';
@@ -33,11 +34,6 @@ export default function DisputePage() {
     </Page>
   );
 }
-
-const nameOf = (dispute: Dispute, role: string) =>
-  role === 'buyer' || role === 'seller' ? dispute[role].display_name : storefront().name;
-const remedyText = (t: Texts, { outcome, amount }: Remedy) =>
-  t.disputes.outcomes[outcome] + (amount ? `: ${formatMoney(amount)}` : '');
 
 function DisputeDetails({ dispute }: { dispute: Dispute }) {
   const t = useTexts();
@@ -59,6 +55,7 @@ function DisputeDetails({ dispute }: { dispute: Dispute }) {
             {nameOf(dispute, dispute.opened_by)} · {formatMoment(dispute.opened_at)}
           </p>
         </section>
+        {dispute.awaits_answer_from.includes(role) && <OpenQuestion dispute={dispute} role={role} />}
         <NextStep
           key={dispute.proposals.filter(({ by }) => by !== role).length} // a new proposal closes the form that accepts the old one
           status={status === 'awaiting_seller' && role === 'seller' ? t.disputes.yourTurn : t.disputes.statuses[status]}
@@ -118,14 +115,7 @@ function stepsOf(t: Texts, dispute: Dispute): Record<string, Step> {
     propose: {
       text: texts.propose,
       fields: <RemedyFields />,
-      send: ({ outcome, amount }) =>
-        api.POST('/v1/disputes/{id}/propose', {
-          params,
-          body: {
-            outcome: outcome as Remedy['outcome'],
-            amount: amount ? amountOf(amount, dispute.amount.currency) : null,
-          },
-        }),
+      send: (values) => api.POST('/v1/disputes/{id}/propose', { params, body: remedyIn(values, dispute) }),
     },
     escalate: { text: texts.escalate, send: () => api.POST('/v1/disputes/{id}/escalate', { params }) },
     withdraw: { text: texts.withdraw, send: () => api.POST('/v1/disputes/{id}/withdraw', { params }) },
@@ -138,25 +128,49 @@ function stepsOf(t: Texts, dispute: Dispute): Record<string, Step> {
   };
 }
 
-function RemedyFields() {
-  const t = useTexts();
-  const [outcome, setOutcome] = useState('');
-  return (
-    <>
-      <OneOf name="outcome" label={t.disputes.solution} choices={t.disputes.outcomes} onChange={setOutcome} />
-      {outcome === 'refund_partial' && <Field name="amount" label={t.orders.amount} inputMode="decimal" isRequired />}
-    </>
+type StatementKind = 'messages' | 'evidence';
+
+function useStatements({ id }: Dispute, kind: StatementKind) {
+  return usePages(['orders', id, kind], (cursor): Promise<StatementPage> =>
+    bodyOf(api.GET(`/v1/disputes/{id}/${kind}`, { params: { path: { id }, query: { limit: 100, cursor } } })),
   );
 }
 
-function Statements({ dispute, kind, action }: { dispute: Dispute; kind: 'messages' | 'evidence'; action: string }) {
+/** The latest question of staff to this side. An answer with photos becomes evidence. */
+function OpenQuestion({ dispute, role }: { dispute: Dispute; role: 'buyer' | 'seller' }) {
+  const t = useTexts().disputes.question;
+  const { data = [], hasNextPage, fetchNextPage } = useStatements(dispute, 'messages');
+  useEffect(() => {
+    if (hasNextPage) void fetchNextPage();
+  }, [hasNextPage, fetchNextPage, data.length]);
+  const question = data.filter(({ question_to }) => question_to === role || question_to === 'both').at(-1);
+  const draft = `answer ${dispute.id}`;
+  const photos = usePhotos(draft);
+  async function answer({ text = '' }) {
+    const params = { path: { id: dispute.id } };
+    const ids = await photos.finish();
+    const body = { text: text.trim() ? text : null, photos: ids };
+    if (ids) await bodyOf(api.POST('/v1/disputes/{id}/evidence', { params, body }));
+    else await bodyOf(api.POST('/v1/disputes/{id}/messages', { params, body: { text } }));
+    await reload('orders', dispute.id);
+  }
+  return (
+    <section className="next-step">
+      <h2>{t.title}</h2>
+      <p className="order-text">{question?.text}</p>
+      <Form label={t.answer} submit={t.send} onSubmit={answer} draft={draft}>
+        <Field name="text" label={t.answer} hint={t.hint} rows={3} maxLength={4000} isRequired={photos.isEmpty} />
+        {photos.field}
+      </Form>
+    </section>
+  );
+}
+
+function Statements({ dispute, kind, action }: { dispute: Dispute; kind: StatementKind; action: string }) {
   const t = useTexts();
   const texts = t.disputes[kind];
-  const address = `/v1/disputes/{id}/${kind}` as const;
   const path = { id: dispute.id };
-  const query = usePages(['orders', dispute.id, kind], (cursor): Promise<StatementPage> =>
-    bodyOf(api.GET(address, { params: { path, query: { limit: 100, cursor } } })),
-  );
+  const query = useStatements(dispute, kind);
   const draft = `${kind} ${dispute.id}`;
   const photos = usePhotos(draft);
   async function add({ text = '' }) {
@@ -184,6 +198,7 @@ function Statements({ dispute, kind, action }: { dispute: Dispute; kind: 'messag
                 <p className="quiet">
                   {nameOf(dispute, one.by)} · {formatMoment(one.created_at)}
                   {one.from_chat && ` · ${t.disputes.fromChat}`}
+                  {one.question_to && ` · ${questionLabel(t, dispute, one)}`}
                 </p>
               </li>
             ))}

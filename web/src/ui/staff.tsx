@@ -1,31 +1,44 @@
 /** The frame of the pages for staff. It only hides what the server would refuse. */
-import type { ComponentProps } from 'react';
+import './staff.css';
+
+import { type ComponentProps, useState } from 'react';
 import { Navigate, NavLink, Outlet, useLocation } from 'react-router-dom';
 
 import { useMe } from '../api/queries';
-import { useTexts } from '../texts/language';
+import type { ToolTexts } from '../texts/keys';
+import { useToolTexts } from '../texts/tool_texts';
+import { Icon } from './icons';
 import { Message, Page } from './page';
 
 export const staffRoles = ['moderator', 'support', 'administrator'] as const;
 export type StaffRole = (typeof staffRoles)[number];
 
 interface Desk {
+  group: keyof ToolTexts['desks']['groups'];
   path: string;
   roles: StaffRole[];
-  name: (t: ReturnType<typeof useTexts>) => string;
+  name: (t: ToolTexts) => string;
 }
 
 const desks: Desk[] = [
-  { path: '/staff/cases', roles: ['moderator'], name: (t) => t.moderation.queue },
-  { path: '/staff/rules', roles: ['moderator'], name: (t) => t.moderation.rules },
-  { path: '/staff/tickets', roles: ['support'], name: (t) => t.support.desk },
-  { path: '/staff/people', roles: ['moderator', 'support'], name: (t) => t.staff.people },
-  { path: '/staff/approvals', roles: ['support'], name: (t) => t.staff.approvals },
-  { path: '/staff/money', roles: ['support'], name: (t) => t.staff.money },
-  { path: '/staff/debts', roles: ['support'], name: (t) => t.staff.debts },
-  { path: '/staff/legal', roles: ['administrator'], name: (t) => t.legal.title },
-  { path: '/staff/audit-log', roles: ['administrator'], name: (t) => t.staff.auditLog },
-  { path: '/owner', roles: ['administrator'], name: (t) => t.staff.market },
+  { group: 'trade', path: '/staff/overview', roles: ['administrator'], name: (t) => t.desks.nav.overview },
+  { group: 'trade', path: '/staff/orders', roles: ['support'], name: (t) => t.desks.nav.orders },
+  { group: 'trade', path: '/staff/listings', roles: ['moderator', 'support'], name: (t) => t.desks.nav.listings },
+  { group: 'trade', path: '/staff/people', roles: ['moderator', 'support'], name: (t) => t.staff.people },
+  { group: 'trade', path: '/staff/payouts', roles: ['support'], name: (t) => t.desks.nav.payouts },
+  { group: 'trade', path: '/staff/coupons', roles: ['support'], name: (t) => t.desks.nav.coupons },
+  { group: 'work', path: '/staff/disputes', roles: ['support'], name: (t) => t.desks.nav.disputes },
+  { group: 'work', path: '/staff/cases', roles: ['moderator'], name: (t) => t.moderation.queue },
+  { group: 'work', path: '/staff/tickets', roles: ['support'], name: (t) => t.support.desk },
+  { group: 'work', path: '/staff/approvals', roles: ['support'], name: (t) => t.staff.approvals },
+  { group: 'finance', path: '/staff/books', roles: ['administrator'], name: (t) => t.desks.nav.books },
+  { group: 'finance', path: '/staff/tax-report', roles: ['administrator'], name: (t) => t.desks.nav.taxReport },
+  { group: 'finance', path: '/staff/money', roles: ['support'], name: (t) => t.staff.money },
+  { group: 'finance', path: '/staff/debts', roles: ['support'], name: (t) => t.staff.debts },
+  { group: 'administration', path: '/staff/rules', roles: ['moderator'], name: (t) => t.moderation.rules },
+  { group: 'administration', path: '/staff/legal', roles: ['administrator'], name: (t) => t.legal.title },
+  { group: 'administration', path: '/staff/audit-log', roles: ['administrator'], name: (t) => t.staff.auditLog },
+  { group: 'administration', path: '/owner', roles: ['administrator'], name: (t) => t.staff.market },
 ];
 
 /** An administrator has every role. */
@@ -34,17 +47,23 @@ export function useHasRole() {
   return (role: StaffRole) => own.includes(role) || own.includes('administrator');
 }
 
-function useDesks() {
-  const hasRole = useHasRole();
-  return desks.filter((desk) => desk.roles.some(hasRole));
-}
-
+/** The route has to be a `toolPage`. An administrator starts at the overview, and other staff at their first desk. */
 export function StaffOnly() {
-  const t = useTexts();
-  const own = useDesks();
+  const t = useToolTexts();
+  const hasRole = useHasRole();
   const { pathname } = useLocation();
-  if (own.some((desk) => pathname.startsWith(desk.path))) return <Outlet />;
-  if (own[0]) return <Navigate to={own[0].path} replace />;
+  const own = desks.filter((desk) => desk.roles.some(hasRole));
+  const current = own.find((desk) => pathname.replace('/staff/moderate/', '/staff/cases/').startsWith(desk.path));
+  const first = hasRole('administrator') ? own[0] : own.find((desk) => desk.group === 'work');
+  if (current) {
+    return (
+      <div className="staff">
+        <Navigation own={own} current={current} />
+        <Outlet />
+      </div>
+    );
+  }
+  if (first) return <Navigate to={first.path} replace />;
   return (
     <Page title={t.staff.only} ownHeading>
       <Message icon="warning" title={t.staff.only} isHeading />
@@ -52,19 +71,36 @@ export function StaffOnly() {
   );
 }
 
-export function StaffPage({ above, ...page }: ComponentProps<typeof Page>) {
-  const t = useTexts();
-  const tabs = (
-    <>
-      <nav className="tabs" aria-label={t.staff.title}>
-        {useDesks().map((desk) => (
-          <NavLink key={desk.path} to={desk.path}>
-            {desk.name(t)}
-          </NavLink>
+/** A column beside the page. On a phone, a button with the name of the present desk unfolds it. */
+function Navigation({ own, current }: { own: Desk[]; current: Desk }) {
+  const t = useToolTexts();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <nav className="staff-nav" aria-label={t.staff.title}>
+      <button type="button" aria-expanded={isOpen} aria-controls="staff-desks" onClick={() => setOpen(!isOpen)}>
+        <Icon name="shield" />
+        <span className="quiet">{t.staff.title}</span> <strong>{current.name(t)}</strong>
+        <Icon name={isOpen ? 'up' : 'down'} />
+      </button>
+      <div id="staff-desks">
+        {[...new Set(own.map((desk) => desk.group))].map((group) => (
+          <div key={group} role="group" aria-labelledby={`desks-${group}`}>
+            <span id={`desks-${group}`}>{t.desks.groups[group]}</span>
+            {own
+              .filter((desk) => desk.group === group)
+              .map((desk) => (
+                <NavLink key={desk.path} to={desk.path} onClick={() => setOpen(false)}>
+                  {desk.name(t)}
+                </NavLink>
+              ))}
+          </div>
         ))}
-      </nav>
-      {above}
-    </>
+      </div>
+    </nav>
   );
-  return <Page {...page} width="medium" above={tabs} />;
+}
+
+/** Pass `width="wide"` for tables, plots and columns. */
+export function StaffPage(page: ComponentProps<typeof Page>) {
+  return <Page width="medium" {...page} />;
 }
