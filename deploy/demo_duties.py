@@ -36,4 +36,4 @@ def send_notices(shop: "Shop") -> None:
         "name": "A neighbour", "email": "neighbour@demo.example"}, key="notice")
     shop.post(None, "/v1/visitor/tickets", {
         "email": "locked-out@demo.example", "subject": "I cannot sign in",
-        "text": "My codes went to a phone that I have lost."}, key="locked out")
+        "text": "My codes went to a phone that I have lost."}, key="lost", statuses=(204,))
