@@ -64,6 +64,8 @@ class active_settings {
   /// Returns the owner's table, or else the built-in one.
   const delivery_table& delivery() const;
 
+  const legal_duties& duties() const { return duties_; }
+
   bool allows_country(std::string_view code) const;
   bool allows_currency(const currency& unit) const;
   /// Returns the currencies that both the document and the provider allow. Empty: all.
@@ -83,6 +85,7 @@ class active_settings {
   bool has_payments_;
   charge_limits limits_;
   market::palette palette_;
+  legal_duties duties_ = document_.duties.value_or(legal_duties{});
   std::map<std::string, resolved_category, std::less<>> categories_;
 };
 

@@ -2,6 +2,8 @@
 
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/invoice_settings.hpp"
+#include "actors/market/seller_report_commands.hpp"
 #include "actors/market/settings_check.hpp"
 
 namespace resalehub::market {
@@ -15,6 +17,20 @@ constexpr auto table = make_state_machine<phase>({
 
 std::string revision_key(std::uint64_t revision, const context& ctx) {
   return row_key::ascending(revision) + row_key::of_id(ctx.self);
+}
+
+/// Invoices and the report on sellers have timers, which a change of their duty sets or ends.
+void report_duties(const state& s, const legal_duties& after, const context& ctx,
+                   decision<event>& d) {
+  const auto before = s.duties.value_or(legal_duties{});
+  if (after == before) return;
+  const auto revision = s.version_for_clients + 1;
+  d.events.emplace_back(duties_changed{after});
+  if (after.seller_report != before.seller_report)
+    d.effects.emplace_back(seller_report::announce(after.seller_report, revision, ctx.parts));
+  if (after.invoices != before.invoices && (after.invoices.on || before.invoices.on))
+    d.effects.emplace_back(send_to<std::variant<billing::follow_settings>>(
+        billing::derive_id(ctx.parts), billing::follow_settings{revision, after.invoices}));
 }
 
 result<decision<event>> handle(const state& s, const save& c, const context& ctx) {
@@ -39,6 +55,7 @@ result<decision<event>> handle(const state& s, const save& c, const context& ctx
       d.effects.emplace_back(
           erase_row{.index = std::string{index},
                     .key = revision_key(summary.revision - revisions_kept, ctx)});
+  report_duties(s, c.document.duties.value_or(legal_duties{}), ctx, d);
   return d;
 }
 
@@ -60,6 +77,7 @@ result<decision<event>> handle(const state& s, const claim_ownership& c, const c
 }
 
 void apply_event(state& s, const saved& e) { s.version_for_clients = e.summary.revision; }
+void apply_event(state& s, const duties_changed& e) { s.duties = e.duties; }
 void apply_event(state& s, const picture_added& e) { s.pictures.insert(e.hash); }
 void apply_event(state& s, const ownership_claimed& e) { s.first_owner = e.owner; }
 

@@ -60,8 +60,10 @@ struct state {
   std::set<std::string> pictures;
   std::optional<user_id> first_owner;
   std::uint64_t version = 0;
+  std::optional<legal_duties> duties = {};  ///< of the newest revision, to report their changes
+  static constexpr std::string_view packed_only_if_set[] = {"duties"};
 };
-RESALEHUB_DESCRIBE(state, version_for_clients, pictures, first_owner, version)
+RESALEHUB_DESCRIBE(state, version_for_clients, pictures, first_owner, version, duties)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -101,7 +103,11 @@ struct ownership_claimed {
   user_id owner;
   static constexpr std::string_view audit_action = "market.ownership_claimed";
 };
-using event = std::variant<saved, picture_added, ownership_claimed>;
+struct duties_changed {
+  legal_duties duties;
+};
+using event = std::variant<saved, picture_added, ownership_claimed, duties_changed>;
+RESALEHUB_DESCRIBE(duties_changed, duties)
 RESALEHUB_DESCRIBE(saved, summary)
 RESALEHUB_DESCRIBE(picture_added, hash)
 RESALEHUB_DESCRIBE(ownership_claimed, owner)

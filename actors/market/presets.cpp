@@ -1,5 +1,6 @@
 #include "actors/market/presets.hpp"
 
+#include <algorithm>
 #include <array>
 
 #include "actors/market/settings_check.hpp"
@@ -56,6 +57,15 @@ const std::vector<synonym_group>& synonyms_of(const market_language& language) {
   const auto& code = language.code.value;
   const auto found = built_in_synonyms().find(code.substr(0, code.find('-')));
   return found != built_in_synonyms().end() ? found->second : none;
+}
+
+bool trades_in_eu(const market_settings& document) {
+  constexpr std::string_view eu_currencies = "BGN CZK DKK EUR HUF PLN RON SEK";
+  if (document.countries.empty())
+    return eu_currencies.find(document.currency.text()) != std::string_view::npos;
+  return std::ranges::any_of(document.countries, [](const country_code& one) {
+    return std::ranges::count(eu_countries, std::string_view{one.value}) > 0;
+  });
 }
 
 market_settings default_settings() {

@@ -32,6 +32,10 @@ const synonyms_by_language& built_in_synonyms();
 /// Returns the synonyms of the language: the owner's, else the built-in ones, else none.
 const std::vector<synonym_group>& synonyms_of(const market_language& language);
 
+/// Returns true if the market names a country of the EU. If it is open to all countries, its main
+/// currency decides.
+bool trades_in_eu(const market_settings& document);
+
 /// Returns the settings of a market whose options all have their defaults, but without fees.
 market_settings default_settings();
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "actors/entity/ids.hpp"
+#include "actors/market/duties.hpp"
 #include "base/bounded.hpp"
 #include "base/described.hpp"
 #include "base/money.hpp"
@@ -226,9 +227,11 @@ struct market_settings {
   std::vector<fee_rule> fees = {};
   /// Null stands for the table of the default preset.
   std::optional<delivery_table> delivery = {};
+  /// Null: all are off.
+  std::optional<legal_duties> duties = {};
 };
 RESALEHUB_DESCRIBE(market_settings, name, slogan, colour, logo, icon, front_page, pages,
                    footer_links, languages, time_zone, countries, currency, currencies, categories,
-                   classified_days, fees, delivery)
+                   classified_days, fees, delivery, duties)
 
 }  // namespace resalehub::market

@@ -79,6 +79,7 @@ class settings_checker {
     if (document.delivery) check_delivery(*document.delivery);
     check_look(document);
     check_pages(document);
+    if (document.duties) check_duties(*document.duties);
     limit(to_json(document).size(), document_bytes_max, "", "bytes as JSON");
   }
 
@@ -298,6 +299,26 @@ class settings_checker {
                   check_translations(link.title, at + "/title", true);
                   check_link(link.link, at + "/link");
                 });
+  }
+
+  void check_duties(const legal_duties& duties) {
+    constexpr std::size_t report_limits_max = 20;
+    const auto& limits = duties.seller_report.limits;
+    limit(limits.size(), report_limits_max, "/duties/seller_report/limits", "amounts");
+    std::set<std::string> units{"EUR"};
+    for_each_at(limits, "/duties/seller_report/limits",
+                [&](const price& one, const std::string& at) {
+                  require(one.value.amount > 0, at, "must be more than 0");
+                  require(units.insert(one.value.currency.text()).second, at,
+                          "must be the only amount in its currency, and not in euros");
+                });
+    const auto& invoices = duties.invoices;
+    if (!invoices.on) return;
+    const std::string at = "/duties/invoices/";
+    require(invoices.issuer_name.has_value(), at + "issuer_name", "is needed for invoices");
+    require(invoices.issuer_address.has_value(), at + "issuer_address", "is needed for invoices");
+    require(invoices.vat_number || invoices.vat_bp.value == 0, at + "vat_number",
+            "is needed for invoices with VAT");
   }
 
   std::set<std::string> category_ids_;

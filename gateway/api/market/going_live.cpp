@@ -4,6 +4,7 @@
 #include "actors/market/active_settings.hpp"
 #include "actors/market/legal_pages.hpp"
 #include "actors/market/market.hpp"
+#include "actors/market/presets.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "config/carrier_choice.hpp"
 #include "config/payment_keys.hpp"
@@ -55,7 +56,8 @@ handler_result become_first_owner(request_context& context, const first_owner_bo
 
 // -- the checklist --------------------------------------------------------------------------------
 
-BOOST_DEFINE_ENUM_CLASS(checklist_subject, settings, legal_pages, mail, payments, backups, labels)
+BOOST_DEFINE_ENUM_CLASS(checklist_subject, settings, legal_pages, mail, payments, backups, labels,
+                        duties)
 BOOST_DEFINE_ENUM_CLASS(checklist_status, done, open, not_needed)
 
 struct checklist_item {
@@ -114,6 +116,19 @@ checklist_item labels_item(const options& set, const market::active_settings& se
   return out;
 }
 
+checklist_item duties_item(const market::active_settings& settings) {
+  checklist_item out{checklist_subject::duties};
+  if (!market::trades_in_eu(settings.document())) {
+    out.status = checklist_status::not_needed;
+    return out;
+  }
+  const auto& duties = settings.duties();
+  out.lacks_if(!duties.seller_kinds.on && settings.has_checkout(), "seller_kinds");
+  out.lacks_if(!duties.notices.on, "notices");
+  out.lacks_if(!duties.seller_report.on && settings.has_checkout(), "seller_report");
+  return out;
+}
+
 task<checklist_item> backups_item(const gateway_services& shared) {
   checklist_item out{checklist_subject::backups};
   out.lacks_if(shared.options.set->backup_location->empty(), "no_backup_location");
@@ -130,10 +145,10 @@ handler_result read_checklist(request_context& context) {
   const auto settings = shared.settings();
   checklist_item saved{checklist_subject::settings};
   saved.lacks_if(settings->revision() == 0, "not_saved");
-  co_return json_response(200,
-                          checklist{{saved, legal_pages_item(pages), mail_item(*shared.options.set),
-                                     payments_item(*shared.options.set, *settings), backups,
-                                     labels_item(*shared.options.set, *settings)}});
+  co_return json_response(
+      200, checklist{{saved, legal_pages_item(pages), mail_item(*shared.options.set),
+                      payments_item(*shared.options.set, *settings), backups,
+                      labels_item(*shared.options.set, *settings), duties_item(*settings)}});
 }
 
 }  // namespace

@@ -30,7 +30,8 @@ storefront storefront_of(const active_settings& settings) {
                  .classified_days = document.classified_days.value,
                  .fees = document.fees,
                  .has_checkout = settings.has_checkout(),
-                 .delivery = settings.delivery()};
+                 .delivery = settings.delivery(),
+                 .duties = settings.duties()};
   for (const auto& page : document.pages) out.pages.push_back({page.id, page.title});
   for (const auto& language : document.languages)
     out.languages.push_back({.code = language.code.value,

@@ -40,10 +40,11 @@ struct storefront {
   bool has_checkout;
   /// The route sends null while the data format has no sizes and countries for listings.
   std::optional<delivery_table> delivery;
+  legal_duties duties;
 };
 RESALEHUB_DESCRIBE(storefront, revision, name, slogan, colour, palette, logo, icon, front_page,
                    pages, footer_links, languages, time_zone, countries, currency, currencies,
-                   categories, classified_days, fees, has_checkout, delivery)
+                   categories, classified_days, fees, has_checkout, delivery, duties)
 
 struct own_texts {
   std::string language;

@@ -34,6 +34,27 @@ TEST_CASE("a saved revision is stored with its author and announced to all nodes
   CHECK(saving.effects<erase_row>().empty());
 }
 
+TEST_CASE("only a change of invoices or of the report on sellers is passed on") {
+  auto market = given_market{derive_id({})}.after(staff_caller, add_logo);
+  auto next = save_with_logo();
+  auto& duties = next.document.duties.emplace();
+  const auto sent_commands = [&] {
+    const auto count = market.when(staff_caller, next).effects<send>().size();
+    market.after(staff_caller, next);
+    return count;
+  };
+  duties.notices.on = true;
+  CHECK(sent_commands() == 0);
+  duties.seller_report.on = true;
+  duties.invoices = {.on = true, .vat_bp = 1900};
+  CHECK(market.when(staff_caller, next).refusal().errors.size() == 3);
+  duties.invoices = {.on = true, .issuer_name = "Attic Ltd", .issuer_address = "Quay 5"};
+  CHECK(sent_commands() == 2);
+  CHECK(sent_commands() == 0);
+  next.document.duties.reset();
+  CHECK(sent_commands() == 2);
+}
+
 TEST_CASE("wrong settings and missing pictures are refused together") {
   auto wrong = save_with_logo();
   wrong.document.colour = "crimson";
@@ -94,8 +115,9 @@ TEST_CASE("random commands never change the first owner, and count each revision
 }
 
 TEST_CASE("golden bytes of market events decode") {
-  check_golden<event>("market", {saved{{2, noon, nth<user_id>(1), {"/name"}, 1}},
-                                 picture_added{logo_hash}, ownership_claimed{nth<user_id>(1)}});
+  check_golden<event>(
+      "market", {saved{{2, noon, nth<user_id>(1), {"/name"}, 1}}, picture_added{logo_hash},
+                 ownership_claimed{nth<user_id>(1)}, duties_changed{{.notices = {.on = true}}}});
 }
 
 }  // namespace resalehub::market

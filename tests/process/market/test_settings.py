@@ -171,7 +171,7 @@ def test_the_checklist_follows_the_real_state(start_node, tmp_path):
         "settings": ["not_saved"], "legal_pages": ["terms", "privacy", "imprint"],
         "mail": ["no_mail_server", "example_sender", "no_site_url"],
         "payments": ["sandbox_payments"], "backups": ["no_backup_yet"],
-        "labels": ["sandbox_labels"]}
+        "labels": ["sandbox_labels"], "duties": ["seller_kinds", "notices", "seller_report"]}
 
     change_market(node, categories=[
         {"id": "ads", "names": {"en": "Ads"}, "way_to_sell": "contact"}])
@@ -182,7 +182,11 @@ def test_the_checklist_follows_the_real_state(start_node, tmp_path):
     assert checklist_of(admin) == {
         "settings": "done", "legal_pages": ["privacy", "imprint"],
         "mail": ["no_mail_server", "example_sender", "no_site_url"],
-        "payments": "not_needed", "backups": "done", "labels": "not_needed"}
+        "payments": "not_needed", "backups": "done", "labels": "not_needed", "duties": ["notices"]}
+    change_market(node, countries=["CH"])
+    assert checklist_of(admin)["duties"] == "not_needed"
+    change_market(node, countries=["CH", "FR"], duties={"notices": {"on": True}})
+    assert checklist_of(admin)["duties"] == "done"
 
 
 def test_a_market_goes_live_without_a_payment_provider_and_then_has_only_ads(node):
