@@ -4,11 +4,14 @@
 
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/picture_use.hpp"
+#include "actors/accounts/staff_alert_rules.hpp"
 #include "actors/accounts/user_access_rules.hpp"
 #include "actors/accounts/user_name.hpp"
+#include "actors/accounts/user_seller.hpp"
 #include "actors/accounts/user_sign_in_rules.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
+#include "actors/entity/staff_list.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "base/json.hpp"
 
@@ -290,16 +293,23 @@ decision_result handle(const state& s, const close_cart& c, const context&) {
 
 }  // namespace
 
+static result<decision<event>> handle(const state&, const note_export&, const context&) {
+  return decision<event>{};
+}
+
 RESALEHUB_SENDERS(
     sent<open_seller, open_cart, edit, change_password, save_address, remove_address, set_avatar,
          create_key, edit_key, rotate_key, revoke_key, set_identifier, remove_identifier,
-         prove_identity, set_two_steps, add_passkey, remove_passkey>{sent_by::person},
+         prove_identity, set_two_steps, add_passkey, remove_passkey, declare_kind>{sent_by::person},
+    sent<alert>{sent_by::entity<dispute_id, approval_id>},
+    sent<name_customer>{sent_by::entity<invoice_series_id>},
     sent<sign_up, open_session, refresh, use_ticket, note_key_use, reset_password, rehash_password>{
         sent_by::gateway},
     sent<end_session>{sent_by::person | sent_by::gateway},
     sent<set_roles>{sent_by::staff_or_operator},
-    sent<set_standing>{sent_by::staff_or_operator | sent_by::entity<moderation::case_id>},
-    sent<open_support_access>{sent_by::staff},
+    sent<set_standing>{sent_by::staff_or_operator |
+                       sent_by::entity<moderation::case_id, restriction::restriction_id>},
+    sent<open_support_access, note_export>{sent_by::staff},
     sent<close_cart, check_standing>{sent_by::entity<checkout_id>},
     sent<merge_guest_cart>{sent_by::entity<cart_id>},
     sent<count_review>{sent_by::entity<review_id>},
@@ -391,6 +401,7 @@ void apply_event(state& s, const address_saved& e) { s.addresses[e.id] = e.addre
 void apply_event(state& s, const address_removed& e) { s.addresses.erase(e.id); }
 void apply_event(state& s, const review_counted& e) { s.reviews.add(e.review); }
 void apply_event(state& s, const seller_opened&) { s.is_seller = true; }
+void apply_event(state& s, const kind_declared& e) { s.declaration = e.declaration; }
 void apply_event(state& s, const cart_opened& e) { s.cart = e.cart_id; }
 void apply_event(state& s, const cart_closed&) { s.cart.reset(); }
 
@@ -440,7 +451,7 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     feed.add(type, {.is_seller = s.is_seller}, {s.id});
   };
   if (std::holds_alternative<registered>(e)) add(user_events["user.registered"]);
-  if (std::holds_alternative<edited>(e)) add(user_events["user.updated"]);
+  if (is_one_of<edited, kind_declared>(e)) add(user_events["user.updated"]);
   if (std::holds_alternative<password_changed>(e)) add(user_events["user.password_changed"]);
   if (std::holds_alternative<password_reset>(e)) add(user_events["user.password_reset"]);
   if (std::holds_alternative<email_verified>(e)) add(user_events["user.verified"]);
@@ -449,13 +460,17 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     add(user_events["user.sign_in_changed"]);
   if (std::holds_alternative<seller_opened>(e)) add(user_events["seller.activated"]);
   if (const auto* set = std::get_if<standing_set>(&e)) {
-    if (set->standing == account_standing::suspended) add(user_events["user.suspended"]);
-    if (set->standing == account_standing::banned) add(user_events["user.banned"]);
+    const event_data data{.is_seller = s.is_seller, .restriction_id = set->restriction_id};
+    if (set->standing == account_standing::suspended)
+      feed.add(user_events["user.suspended"], data, {s.id});
+    if (set->standing == account_standing::banned)
+      feed.add(user_events["user.banned"], data, {s.id});
     if (set->standing == account_standing::good) add(user_events["user.reinstated"]);
   }
   if (const auto* saved = std::get_if<key_saved>(&e); saved && saved->is_new)
     add(saved->key.support ? user_events["user.accessed_by_support"]
                            : user_events["user.api_key_created"]);
+  add_alert_events(s, e, feed);
 }
 
 // -- kind -----------------------------------------------------------------------------------------
@@ -465,14 +480,18 @@ std::vector<user_id> data_owners(const state&) { return {}; }
 static const retention_rule retention{
     .time = &retention_times::sign_ins,
     .events = event_names<session_opened, session_refreshed, session_ended, session_revoked,
-                          identity_proved, passkey_used, key_used, cart_opened>()};
+                          identity_proved, passkey_used, key_used, cart_opened, alerted>()};
 /// Defined in user_queries.cpp.
 result<reply_value> ask(const state& s, const query& q, const context& ctx);
 
 RESALEHUB_ENTITY_KIND("user", .transitions = table.describe(),
-                      .event_types = describe_events(user_events), .hidden = {"password_hash"},
+                      .event_types = describe_events(user_events, dispute_alert_events,
+                                                     approval_alert_events),
+                      .hidden = {"password_hash"},
                       .personal_data = personal_data_use::exported_view, .retention = &retention,
-                      .indexes = {{"restricted", row_slot::id_ends_key},
-                                  {"staff", row_slot::id_ends_key}})
+                      .indexes = {staff_list::rule,
+                                  {"restricted", row_slot::id_ends_key},
+                                  {"staff", row_slot::id_ends_key},
+                                  {"declarations", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::user

@@ -11,7 +11,10 @@
 #include <string>
 #include <vector>
 
+#include "actors/accounts/customer.hpp"
 #include "actors/accounts/rating.hpp"
+#include "actors/accounts/seller_kind.hpp"
+#include "actors/accounts/staff_alert.hpp"
 #include "actors/accounts/user_access.hpp"
 #include "actors/accounts/user_sign_in.hpp"
 #include "actors/entity/entity.hpp"
@@ -24,6 +27,7 @@ namespace resalehub::user {
 /// Maximum number of sessions of one account. At the limit, a new session replaces the oldest.
 inline constexpr std::size_t sessions_max = 20;
 inline constexpr std::size_t addresses_max = 10;
+inline constexpr std::uint32_t declarations_max = 1000;
 /// Number of devices that an account remembers; a further one replaces the least recently used.
 inline constexpr std::size_t devices_max = 10;
 /// How long a refresh token can be used again after it was exchanged. Two tabs of a browser may
@@ -64,6 +68,29 @@ RESALEHUB_DESCRIBE_GROUP(address, name, line1, line2, postal_code, city, country
 /// Refuses an address with a malformed country, or without the postal code that its country needs.
 /// `pointer` is its place in the request body.
 std::optional<problem> check_address(const address& checked, const std::string& pointer);
+
+/// Everybody can read these details of a business.
+struct business_details {
+  user::address address;  ///< with the name of the business, and a phone number
+  personal<text<1, 254>> email;
+  std::optional<personal<text<1, 120>>> registration = {};  ///< the trade register and the number
+  std::optional<personal<text<1, 40>>> vat_number = {};
+};
+struct declaration_body {
+  seller_kind kind;
+  std::optional<business_details> business = {};  ///< set exactly for that kind
+};
+struct seller_declaration {
+  std::uint32_t number;  ///< from 1
+  declaration_body declared;
+};
+RESALEHUB_DESCRIBE(business_details, address, email, registration, vat_number)
+RESALEHUB_DESCRIBE_GROUP(declaration_body, kind, business)
+RESALEHUB_DESCRIBE(seller_declaration, number, declared)
+
+/// Returns the name of the index with all details that a business has declared. The key of a row is
+/// `row_key::ascending(number)`, its value the packed `business_details`.
+inline std::string declarations_index(const user_id& id) { return "declarations/" + to_text(id); }
 
 /// The program with which a person signs in, as the gateway sees it.
 struct client {
@@ -152,12 +179,20 @@ struct state {
   std::optional<picture_id> avatar = {};
   sign_in_state sign_in = {};
   moderation::standing name_standing = {};
+  std::optional<seller_declaration> declaration = {};
+  static constexpr std::string_view packed_only_if_set[] = {"declaration"};
 };
 RESALEHUB_DESCRIBE(state, id, phase, profile, password_hash, is_seller, created_at, waiting,
                    sessions, sessions_started, devices, addresses, cart, version, avatar, sign_in,
-                   access, reviews, name_standing)
+                   access, reviews, name_standing, declaration)
+/// Defined in actors/office/totals.cpp.
+void add_figures(const state& s, figure_list& figures);
 
 // -- commands of the gateway ----------------------------------------------------------------------
+
+/// Sent by staff to their own account before a download. It changes nothing, but like every command
+/// of staff it enters the audit log with its route.
+struct note_export {};
 
 /// Sent by the gateway with a normalised `email`. The reply is the `session_grant`, or
 /// already_exists. It is deferred until the e-mail address is claimed.
@@ -229,6 +264,10 @@ struct remove_address {
 };
 /// Sent by the user to become a seller.
 struct open_seller {};
+/// Sent by the user, from data format 7 on. The reply is the `seller_declaration`.
+struct declare_kind {
+  declaration_body body;
+};
 /// Sent by the user to get the id of the open cart, or of a new one. The reply is the
 /// `open_cart_response`; the gateway then sends `cart::open`.
 struct open_cart {};
@@ -245,6 +284,7 @@ RESALEHUB_DESCRIBE(refresh, session, generation, device)
 RESALEHUB_DESCRIBE(edit, body, name_screening)
 RESALEHUB_DESCRIBE(change_password, checked_hash, password_hash, session, device, payout_hold_ms)
 RESALEHUB_DESCRIBE(set_avatar, image)
+RESALEHUB_DESCRIBE(declare_kind, body)
 RESALEHUB_DESCRIBE(save_address, id, address)
 RESALEHUB_DESCRIBE(remove_address, id)
 RESALEHUB_DESCRIBE(end_session, session)
@@ -313,6 +353,9 @@ struct review_counted {
   count_review review;
 };
 struct seller_opened {};
+struct kind_declared {
+  seller_declaration declaration;
+};
 struct cart_opened {
   resalehub::cart_id cart_id;
 };
@@ -324,7 +367,9 @@ using event = boost::mp11::mp_push_front<
     sign_in_event, registration_started, registered, registration_refused, session_opened,
     session_refreshed, session_ended, session_revoked, seller_opened, cart_opened, cart_closed,
     edited, password_changed, address_saved, address_removed, avatar_set, roles_set, standing_set,
-    key_saved, key_revoked, key_used, review_counted, anonymized, name_moderated>;
+    key_saved, key_revoked, key_used, review_counted, anonymized, name_moderated, alerted,
+    kind_declared>;
+RESALEHUB_DESCRIBE(kind_declared, declaration)
 RESALEHUB_DESCRIBE(registration_started, id, profile, password_hash, waiting, sign_in)
 RESALEHUB_DESCRIBE(registered, at)
 RESALEHUB_DESCRIBE(session_opened, session, at, client, is_proof)
@@ -344,8 +389,10 @@ RESALEHUB_DESCRIBE(cart_opened, cart_id)
 
 struct event_data {
   bool is_seller;
+  std::optional<restriction::restriction_id> restriction_id = {};  ///< of a suspension or a ban
+  static constexpr std::string_view packed_only_if_set[] = {"restriction_id"};
 };
-RESALEHUB_DESCRIBE(event_data, is_seller)
+RESALEHUB_DESCRIBE(event_data, is_seller, restriction_id)
 
 // -- queries --------------------------------------------------------------------------------------
 
@@ -397,6 +444,7 @@ struct public_profile {
   std::optional<resalehub::rating> buyer_rating = {};
   std::optional<picture_id> avatar = {};
   user::verification verification = {};
+  std::optional<user::seller_declaration> seller_declaration = {};
 };
 struct session_view {
   std::string id;
@@ -459,7 +507,7 @@ struct open_cart_response {
 RESALEHUB_DESCRIBE(view, id, profile, capabilities, status, created_at, version, allowed_actions,
                    avatar, verification, privileges, display_name_status)
 RESALEHUB_DESCRIBE(public_profile, id, display_name, created_at, seller, avatar, verification,
-                   rating, buyer_rating)
+                   rating, buyer_rating, seller_declaration)
 RESALEHUB_DESCRIBE(session_view, id, created_at, last_used_at, user_agent, current)
 RESALEHUB_DESCRIBE(session_list, data)
 RESALEHUB_DESCRIBE(address_view, id, address)
@@ -478,7 +526,9 @@ RESALEHUB_PROTOCOL(
     command_list<client_reply<view, edit, set_avatar, set_roles, set_standing, set_identifier,
                               prove_identity>,
                  client_reply<seller_view, open_seller>, client_reply<address_view, save_address>,
-                 client_reply<passkey_view, add_passkey>, client_reply<key_summary, edit_key>,
+                 client_reply<seller_declaration, declare_kind>,
+                 internal_reply<customer, name_customer>, client_reply<passkey_view, add_passkey>,
+                 client_reply<key_summary, edit_key>,
                  internal_reply<session_grant, sign_up, open_session, refresh>,
                  internal_reply<key_grant, create_key, rotate_key, open_support_access>,
                  internal_reply<open_cart_response, open_cart>,
@@ -486,7 +536,7 @@ RESALEHUB_PROTOCOL(
                  no_reply<end_session, close_cart, receive_answer, use_ticket, remove_address,
                           merge_guest_cart, revoke_key, note_key_use, count_review, erase_person,
                           moderation::verdict, check_standing, remove_identifier, set_two_steps,
-                          remove_passkey, reset_password, rehash_password>>,
+                          remove_passkey, reset_password, rehash_password, note_export, alert>>,
     query_list<
         client_reply<view, read, read_as_staff>, client_reply<public_profile, read_public_profile>,
         client_reply<session_list, list_sessions>, client_reply<address_list, list_addresses>,

@@ -44,7 +44,8 @@ result<reply_value> answer_query(const state& s, const read_public_profile&, con
                              .rating = rating_of(s.reviews.as_seller),
                              .buyer_rating = rating_of(s.reviews.as_buyer),
                              .avatar = s.avatar,
-                             .verification = verification_of(s.sign_in)};
+                             .verification = verification_of(s.sign_in),
+                             .seller_declaration = s.declaration};
   return reply_value{known};
 }
 result<reply_value> answer_query(const state& s, const list_sessions& q, const context& ctx) {

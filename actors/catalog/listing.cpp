@@ -16,6 +16,7 @@
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
+#include "actors/entity/staff_list.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/market/fees.hpp"
 #include "base/json.hpp"
@@ -403,24 +404,23 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 view view_of(const state& s, const entity_id& viewer) {
   const bool is_seller = s.seller == viewer;
-  return {
-      .id = s.id,
-      .seller_id = s.seller,
-      .seller = {.id = s.seller},
-      .details = s.details,
-      .quantity = s.quantity,
-      .available = s.available(),
-      .status = s.phase,
-      .version = s.version_for_clients,
-      .created_at = s.created_at,
-      .updated_at = s.updated_at,
-      .published_at = s.published_at,
-      .allowed_actions =
-          is_seller ? table.allowed_actions(s.phase, role::seller) : std::vector<std::string>{},
-      .case_id = is_seller ? hiding_case(s) : std::nullopt,
-      .buyer_price = s.details.price.value,
-      .classified = s.ad != classified_ad{} ? std::optional{s.ad} : std::nullopt,
-  };
+  return {.id = s.id,
+          .seller_id = s.seller,
+          .seller = {.id = s.seller},
+          .details = s.details,
+          .quantity = s.quantity,
+          .available = s.available(),
+          .status = s.phase,
+          .version = s.version_for_clients,
+          .created_at = s.created_at,
+          .updated_at = s.updated_at,
+          .published_at = s.published_at,
+          .allowed_actions =
+              is_seller ? table.allowed_actions(s.phase, role::seller) : std::vector<std::string>{},
+          .case_id = is_seller ? hiding_case(s) : std::nullopt,
+          .buyer_price = s.details.price.value,
+          .classified = s.ad != classified_ad{} ? std::optional{s.ad} : std::nullopt,
+          .is_unavailable = s.is_seller_restricted};
 }
 
 void show_by_settings(view& shown, const market::active_settings& settings) {
@@ -515,7 +515,8 @@ static const retention_rule retention{.time = &retention_times::checkouts,
 RESALEHUB_ENTITY_KIND("listing", .transitions = all_transitions(),
                       .event_types = public_event_types(),
                       .personal_data = personal_data_use::exported_view, .retention = &retention,
-                      .indexes = {{"search", row_slot::id_ends_key},
+                      .indexes = {staff_list::rule,
+                                  {"search", row_slot::id_ends_key},
                                   {"seller", row_slot::id_ends_key},
                                   {"sold", row_slot::id_ends_key},
                                   {"editions", row_slot::id_in_index_name}},

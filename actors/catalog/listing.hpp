@@ -20,6 +20,7 @@
 #include "actors/catalog/edition.hpp"
 #include "actors/catalog/listing_news.hpp"
 #include "actors/catalog/location.hpp"
+#include "actors/catalog/product_safety.hpp"
 #include "actors/catalog/shipping.hpp"
 #include "actors/catalog/vacation.hpp"
 #include "actors/entity/entity.hpp"
@@ -57,9 +58,10 @@ struct details {
   std::optional<std::vector<picture_id>> images = {};  ///< the first one is the cover
   std::optional<personal<market::field_values>> fields = {};
   std::optional<delivery_terms> delivery = {};
+  std::optional<safety_details> product_safety = {};
 };
 RESALEHUB_DESCRIBE_GROUP(details, title, description, category, condition, price, shipping_options,
-                         allow_offers, language, location, images, fields, delivery)
+                         allow_offers, language, location, images, fields, delivery, product_safety)
 
 /// Returns the free texts of a listing, to which the moderation rules apply.
 std::string moderated_text(const details& of);
@@ -158,7 +160,7 @@ struct state {
   std::optional<price_agreed> agreed = {};
   std::optional<sale_noted> last_sale = {};
   static constexpr std::string_view packed_only_if_set[] = {"delivery", "editions", "agreed",
-                                                            "last_sale"};
+                                                            "last_sale", "product_safety"};
 
   std::int64_t stock() const { return quantity - sold; }
   std::int64_t available() const { return quantity - sold - held; }
@@ -167,6 +169,8 @@ RESALEHUB_DESCRIBE(state, id, seller, creation_request, details, quantity, sold,
                    created_at, updated_at, published_at, version, version_for_clients, offers,
                    vacation_notice, is_paused_for_vacation, is_seller_restricted, watching,
                    occasions, is_seller_away, review, ad, editions, agreed, last_sale)
+/// Defined in actors/office/totals.cpp.
+void add_figures(const state& s, figure_list& figures);
 
 // -- commands of the seller: the reply is the view ------------------------------------------------
 
@@ -290,7 +294,6 @@ struct stock_adjusted {
   std::int64_t delta;
   personal<std::string> reason;
   instant at;
-  static constexpr bool changes_index_rows = false;
 };
 struct stock_ran_out {};  ///< the phase changes from published to sold_out
 struct restocked {};      ///< the phase changes from sold_out back to published
@@ -327,7 +330,6 @@ struct watching_noted {
 struct sale_undone {
   order_id order;
   std::int64_t quantity;
-  static constexpr bool changes_index_rows = false;
 };
 struct submitted {
   std::uint32_t revision;
@@ -425,10 +427,11 @@ struct view {
   money buyer_price = {};  ///< with the buyer's fee
   market::way_to_sell way_to_sell = market::way_to_sell::buy;
   std::optional<classified_ad> classified = {};
+  bool is_unavailable = false;  ///< the seller may not trade at present
 };
 RESALEHUB_DESCRIBE(view, id, seller_id, seller, details, quantity, available, status, version,
                    created_at, updated_at, published_at, allowed_actions, case_id, buyer_price,
-                   way_to_sell, classified)
+                   way_to_sell, classified, is_unavailable)
 
 /// Sets what follows from the present settings: the buyer's price, the way to sell, and whether the
 /// view has the part and the actions of an ad. The gateway calls it for each view that it sends.

@@ -36,7 +36,8 @@ std::string_view country_of(const details& of) {
 }
 
 std::optional<problem> check_format(const details& of, std::uint32_t format) {
-  if ((!of.fields || of.fields->empty()) && country_of(of).empty()) return std::nullopt;
+  if ((!of.fields || of.fields->empty()) && country_of(of).empty() && !of.product_safety)
+    return std::nullopt;
   return require_format(format, 7);
 }
 

@@ -4,6 +4,7 @@
 #include "actors/catalog/search.hpp"
 #include "actors/catalog/sold_prices.hpp"
 #include "actors/entity/row_key.hpp"
+#include "actors/entity/staff_list.hpp"
 #include "base/bug.hpp"
 #include "base/json.hpp"
 
@@ -188,6 +189,7 @@ std::string price_index(std::string_view group, const currency& of) {
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  staff_list::add_rows(s, rows);
   if (s.phase == phase::absent || s.phase == phase::removed) return;
   const auto& price = s.details.price.value;
   const auto value = packed(filter_fields{.category = s.details.category.value,

@@ -10,6 +10,11 @@ edit_body changes_of_line(const state& s, const import_line& line) {
   auto changes = line.fields;
   if (changes.values.fields && s.details.fields)
     changes.values.fields->insert(s.details.fields->begin(), s.details.fields->end());
+  if (changes.values.product_safety && s.details.product_safety)
+    members_of<safety_details>.for_each([&](auto member) {
+      auto& given = member.of(&*changes.values.product_safety);
+      if (given.value.empty()) given = member.of(&*s.details.product_safety);
+    });
   if (!changes.values.delivery) return changes;
   auto& terms = *changes.values.delivery;
   const auto old = s.details.delivery.value_or(delivery_terms{});

@@ -17,10 +17,11 @@ namespace resalehub::checkout {
 std::optional<problem> check_field_combination(const start_body& body) {
   if (body.cart_id.has_value() + body.listing_id.has_value() + body.offer_id.has_value() != 1)
     return invalid_field("", code::validation_failed, "one of cart_id, listing_id and offer_id");
-  if (!body.listing_id && body.quantity)
-    return invalid_field("/quantity", code::unknown_field, "is only allowed with listing_id");
-  if (!body.listing_id && body.buyer_price)
-    return invalid_field("/buyer_price", code::unknown_field, "is only allowed with listing_id");
+  const auto* of_listing = body.quantity      ? "/quantity"
+                           : body.buyer_price ? "/buyer_price"
+                                              : "/seller_kind";
+  if (!body.listing_id && (body.quantity || body.buyer_price || body.seller_kind))
+    return invalid_field(of_listing, code::unknown_field, "is only allowed with listing_id");
   if (body.cart_id && body.coupon_codes)
     return invalid_field("/coupon_codes", code::unknown_field, "add coupons to the cart instead");
   if (body.coupon_codes && body.coupon_codes->size() > pricing::coupons_max)
@@ -31,11 +32,6 @@ std::optional<problem> check_field_combination(const start_body& body) {
 }
 
 std::string buyer_checkouts_index(const user_id& buyer) { return "checkouts/" + to_text(buyer); }
-
-pricing::purchase_price price_of(const purchase& contents) {
-  return pricing::price_purchase(contents.lines, contents.coupons, contents.shipments,
-                                 contents.total.currency);
-}
 
 std::map<std::uint32_t, coupon_limit> coupon_limits_of(const purchase& contents) {
   std::map<std::uint32_t, coupon_limit> limits;
@@ -141,7 +137,8 @@ result<std::vector<sale_line>> sale_lines_of(const start& c, const context& ctx)
                             .unit_price = quote.unit_price},
                    .fees = fees_to_keep(c, wanted, ctx),
                    .edition = quote.edition,
-                   .delivery = quote.delivery};
+                   .delivery = quote.delivery,
+                   .seller_terms = wanted.seller_terms};
     if (!quote.category.empty()) line.category = quote.category;
     if (seen_price && *seen_price != buyer_unit_price(line))
       return price_changed_problem(*seen_price, buyer_unit_price(line))
@@ -574,7 +571,8 @@ view view_of(const state& s, const entity_id&) {
          .is_payment_clearing = s.is_payment_clearing,
          .decline_code = s.decline_code,
          .dropped_payment_id = s.dropped_payment,
-         .bundle_discounts = std::move(priced.bundle_discounts)};
+         .bundle_discounts = std::move(priced.bundle_discounts),
+         .seller_terms = make_seller_terms_views(s.purchase.lines)};
   if (s.is_payment_clearing) {
     v.reservation_expires_at.reset();
     v.allowed_actions.clear();

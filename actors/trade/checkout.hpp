@@ -48,6 +48,8 @@ struct start_body {
   std::optional<user::address> address = {};
   std::optional<std::vector<shipping_choice>> shipments = {};
   std::optional<completion_body> complete = {};  ///< reserve and pay in the same request
+  /// Only with `listing_id`: the kind of its seller that the buyer has seen.
+  std::optional<resalehub::seller_kind> seller_kind = {};
 };
 /// Omitted fields keep their values.
 struct update_body {
@@ -61,7 +63,7 @@ struct complete_body {
 RESALEHUB_DESCRIBE(shipping_choice, seller_id, method, pickup_point)
 RESALEHUB_DESCRIBE(completion_body, payment_method, expected_total)
 RESALEHUB_DESCRIBE(start_body, cart_id, listing_id, quantity, offer_id, coupon_codes, buyer_price,
-                   address, shipments, complete)
+                   address, shipments, complete, seller_kind)
 RESALEHUB_DESCRIBE(update_body, address, shipments)
 RESALEHUB_DESCRIBE(complete_body, payment_method)
 
@@ -234,6 +236,7 @@ struct wanted_line {
   std::optional<money> buyer_price = {};
   /// With `start::offer`: the rules that it has kept, which take the place of those in force.
   std::optional<market::listing_fees> offer_fees = {};
+  std::optional<resalehub::seller_terms> seller_terms = {};
 };
 /// Makes `start` go on like `complete`. If the checkout cannot be paid as it is, none is created.
 struct completion {
@@ -298,7 +301,7 @@ struct expire_reservation {
 struct retry_step {
   checkout::step step;
 };
-RESALEHUB_DESCRIBE(wanted_line, listing, quantity, buyer_price, offer_fees)
+RESALEHUB_DESCRIBE(wanted_line, listing, quantity, buyer_price, offer_fees, seller_terms)
 RESALEHUB_DESCRIBE(completion, payment_method, reservation_ms, expected_total)
 RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms, email_key, delivery, complete,
                    discounts, sells_labels)
@@ -475,15 +478,17 @@ struct view {
   std::optional<std::string> decline_code = {};
   std::optional<resalehub::payment_id> dropped_payment_id = {};
   std::vector<pricing::bundle_discount_view> bundle_discounts = {};  ///< part of `totals.discount`
-  static constexpr std::string_view packed_only_if_set[] = {
-      "is_payment_clearing", "decline_code", "dropped_payment_id", "bundle_discounts"};
+  std::vector<seller_terms_view> seller_terms = {};
+  static constexpr std::string_view packed_only_if_set[] = {"is_payment_clearing", "decline_code",
+                                                            "dropped_payment_id",
+                                                            "bundle_discounts", "seller_terms"};
 };
 RESALEHUB_DESCRIBE(event_data, buyer_id, amount)
 RESALEHUB_DESCRIBE(order_group_data, order_group_id, buyer_id, title, amount)
 RESALEHUB_DESCRIBE(view, id, status, lines, offer_id, coupons, shipments, address, requirements,
                    totals, reservation_expires_at, order_group_id, order_ids, payment_id,
                    created_at, version, allowed_actions, is_payment_clearing, decline_code,
-                   dropped_payment_id, bundle_discounts)
+                   dropped_payment_id, bundle_discounts, seller_terms)
 
 RESALEHUB_PROTOCOL(
     checkout_id, view,

@@ -12,6 +12,11 @@
 
 namespace resalehub::checkout {
 
+pricing::purchase_price price_of(const purchase& contents) {
+  return pricing::price_purchase(contents.lines, contents.coupons, contents.shipments,
+                                 contents.total.currency);
+}
+
 problem reservation_expired_problem() {
   return {code::reservation_expired, "the reservation has expired"};
 }

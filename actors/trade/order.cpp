@@ -5,6 +5,7 @@
 #include "actors/accounts/picture_use.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
+#include "actors/entity/staff_list.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/trade/checkout.hpp"
@@ -14,6 +15,7 @@
 #include "actors/trade/order_labels.hpp"
 #include "actors/trade/order_shares.hpp"
 #include "actors/trade/order_view.hpp"
+#include "actors/trade/sellers/withdrawal.hpp"
 #include "base/json.hpp"
 #include "base/variant.hpp"
 
@@ -44,7 +46,6 @@ refusal handle(draft& d, const place& c) {
 refusal handle(draft& d, const accept&) { return d.advance(milestone::accepted); }
 refusal handle(draft& d, const mark_delivered&) { return d.advance(milestone::delivered); }
 refusal handle(draft& d, const confirm_receipt&) { return d.advance(milestone::received); }
-
 refusal handle(draft& d, const waive_return&) { return d.advance(milestone::completed); }
 
 refusal handle(draft& d, const ship& c) {
@@ -200,8 +201,9 @@ std::optional<role> sender_role(const state& s, const command& c, const context&
 /// Returns true if the command repeats the one that has led to the current phase.
 bool is_retry(const state& s, const command& c) {
   if (is_one_of<request_label, cancel_label, request_return_label>(c)) return is_label_retry(s, c);
-  // `open_dispute` has an idempotency key, so its retries do not reach the rules.
-  if (s.last_action != action_of(c) || is_one_of<open_dispute, set_return_address>(c)) return false;
+  // `open_dispute` and `withdraw` have an idempotency key, so their retries do not reach the rules.
+  if (s.last_action != action_of(c) || is_one_of<open_dispute, withdraw, set_return_address>(c))
+    return false;
   if (const auto* one = std::get_if<ship>(&c)) return one->body == s.shipment;
   if (const auto* one = std::get_if<ship_return>(&c)) return one->body == s.latest_return->shipment;
   if (const auto* one = std::get_if<request_return>(&c)) {
@@ -242,17 +244,6 @@ void report_consequences(const state& before, draft& d) {
         d.s.checkout, checkout::report_cancelled{}));
 }
 
-earning::order_stage stage_of(const state& s) {
-  using enum earning::order_stage;
-  if (s.reported.is_chargeback_open || s.reported.is_under_inquiry || pending_refunds(s) > 0)
-    return contested;
-  if (s.phase == phase::received && s.details.terms.holds_until_completed) return open;
-  if (awaits_seller(s) || s.phase == phase::shipped || s.phase == phase::delivered) return open;
-  const bool is_kept =
-      s.phase == phase::received || s.phase == phase::completed || s.phase == phase::closed;
-  return is_kept ? received : contested;
-}
-
 /// Both sides share the channel of the order, so its messages have no `allowed_actions`.
 struct status_notice {
   resalehub::order_id order_id;
@@ -280,7 +271,7 @@ void add_effects_of_change(const state& before, const state& s, const context& c
   }
   const auto old_sale = sale_of(before);
   const auto sale = sale_of(s);
-  ledger::post_sale(effects, ctx, old_sale, sale);
+  ledger::post_sale(effects, ctx, old_sale, sale, s.details.buyer);
   if (sale != old_sale || stage_of(s) != stage_of(before))
     effects.push_back(earning::report_from_order(ctx, sale, stage_of(s), s.details.placed_at,
                                                  s.details.terms.hold_ms,
@@ -300,7 +291,7 @@ void add_effects_of_change(const state& before, const state& s, const context& c
 RESALEHUB_SENDERS(
     sent<accept, ship, hand_over, confirm_receipt, request_return, approve_return, reject_return,
          cancel_return, ship_return, receive_return, waive_return, set_return_address,
-         request_label, cancel_label, request_return_label>{sent_by::person},
+         request_label, cancel_label, request_return_label, withdraw>{sent_by::person},
     sent<report_shipment>{sent_by::entity<shipment_id>},
     sent<mark_delivered, cancel, refund>{sent_by::person | sent_by::operator_ |
                                          sent_by::entity<approval_id>},
@@ -328,6 +319,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   if (auto why = visit_one([&](const auto& one) { return handle(d, one); }, c))
     return *std::move(why);
   if (d.made.events.empty()) return std::move(d.made);
+  carry_out_withdrawals(d);
   if (is_fully_refunded(d.s) && table.next(d.s.phase, fully_refunded{}, role::system)) {
     mark_refunded(d, unrefunded_items(d.s), !was_sent(d.s));
     d.add(fully_refunded{ctx.now});
@@ -357,7 +349,8 @@ bool has_open_money(const state& s) {
 RESALEHUB_ENTITY_KIND("order", .transitions = table.describe(), .event_types = public_event_types(),
                       .hidden = {"pickup_code"}, .personal_data = personal_data_use::exported_view,
                       .timers_move_money = true,
-                      .indexes = {{"orders", row_slot::id_ends_key},
+                      .indexes = {staff_list::rule,
+                                  {"orders", row_slot::id_ends_key},
                                   {"ledger", row_slot::id_text_starts_key}})
 
 }  // namespace resalehub::order

@@ -36,6 +36,8 @@ inline constexpr std::size_t pickup_tries_max = 5;
 inline constexpr std::int64_t refunds_max = 20;
 inline constexpr std::size_t disputes_max = 3;
 inline constexpr std::int64_t returns_max = 5;
+/// After this many withdrawals, the buyer can only withdraw from all that is left.
+inline constexpr std::size_t partial_withdrawals_max = 5;
 /// Beyond this length, the history gets no entries for what banks and the provider have done.
 inline constexpr std::size_t history_entries_max = 200;
 
@@ -93,6 +95,9 @@ struct return_body {
   std::optional<std::vector<chosen_line>> lines = {};  ///< empty: all items not refunded yet
   std::optional<std::vector<picture_id>> photos = {};
 };
+struct withdrawal_body {
+  std::optional<std::vector<chosen_line>> lines = {};  ///< empty: all items that are left
+};
 struct approval_body {
   std::optional<user::address> address = {};           ///< empty: one that the seller has saved
   std::optional<postage_payer> postage_paid_by = {};   ///< empty: the buyer
@@ -121,6 +126,7 @@ RESALEHUB_DESCRIBE(parcel, carrier, tracking_number)
 RESALEHUB_DESCRIBE(hand_over_body, code)
 RESALEHUB_DESCRIBE(chosen_line, line_id, quantity)
 RESALEHUB_DESCRIBE(return_body, reason, lines, photos)
+RESALEHUB_DESCRIBE(withdrawal_body, lines)
 RESALEHUB_DESCRIBE(approval_body, address, postage_paid_by, lines, reason)
 RESALEHUB_DESCRIBE(return_address_body, address)
 RESALEHUB_DESCRIBE(rejection_body, reason)
@@ -139,7 +145,7 @@ BOOST_DEFINE_ENUM_CLASS(milestone, placed, accepted, shipped, delivered, receive
                         return_rejected, return_approved, return_shipped, return_cancelled,
                         returned, refund_requested, ship_reminded, receipt_reminded,
                         return_incomplete, charged_back, chargeback_reversed, refunded_by_provider,
-                        refund_reversed)
+                        refund_reversed, withdrawn)
 
 /// Why the order has asked for a refund. Its name is the `reason` of the refund.
 BOOST_DEFINE_ENUM_CLASS(refund_cause, cancelled, returned, dispute, by_seller, by_operator,
@@ -170,11 +176,20 @@ struct return_case {
   /// Set by the approval, from data format 7 on.
   std::optional<postage_payer> postage_paid_by = {};
   quantities declined = {};  ///< asked for, but not approved; not among `items`
-  static constexpr std::string_view packed_only_if_set[] = {"photos", "postage_paid_by",
-                                                            "declined"};
+  bool is_withdrawal = false;
+  static constexpr std::string_view packed_only_if_set[] = {"photos", "postage_paid_by", "declined",
+                                                            "is_withdrawal"};
 };
 RESALEHUB_DESCRIBE(return_case, items, reason, rejection, shipment, photos, postage_paid_by,
-                   declined)
+                   declined, is_withdrawal)
+
+/// See sellers/withdrawal.hpp.
+struct withdrawal {
+  instant at;
+  quantities items;
+  bool is_waiting = true;  ///< the order has not started the refund or the return yet
+};
+RESALEHUB_DESCRIBE(withdrawal, at, items, is_waiting)
 
 struct seller_address {  ///< A type of its own, because it is personal data of the seller.
   user::address address;
@@ -207,13 +222,17 @@ struct state {
   /// The buyer sees it only while the latest return is an approved one.
   std::optional<seller_address> return_address;
   std::optional<label_state> labels;
-  static constexpr std::string_view packed_only_if_set[] = {"counts_parts", "charged_back_items",
-                                                            "claim", "return_address", "labels"};
+  std::vector<withdrawal> withdrawals;
+  static constexpr std::string_view packed_only_if_set[] = {
+      "counts_parts", "charged_back_items", "claim", "return_address", "labels", "withdrawals"};
 };
 RESALEHUB_DESCRIBE(state, id, checkout, details, phase, last_action, deadline, reminder, history,
                    shipment, pickup_code, wrong_codes, latest_return, disputes, disputed_items,
                    undisputed_amount, refunded_items, reported, version, counts_parts,
-                   refunded_shipping, charged_back_items, claim, return_address, labels)
+                   refunded_shipping, charged_back_items, claim, return_address, labels,
+                   withdrawals)
+/// Defined in actors/office/totals.cpp.
+void add_figures(const state& s, figure_list& figures);
 
 /// Returns the money of the order as the ledger has it.
 ledger::sale sale_of(const state& s);
@@ -236,6 +255,10 @@ struct cancel {};
 /// of the seller's account to each command that can lead there, as `saved_address`.
 struct request_return {
   return_body body;
+  std::optional<user::address> saved_address = {};
+};
+struct withdraw {
+  withdrawal_body body = {};
   std::optional<user::address> saved_address = {};
 };
 struct approve_return {
@@ -291,6 +314,7 @@ struct expire {
 RESALEHUB_DESCRIBE(ship, body)
 RESALEHUB_DESCRIBE(hand_over, body)
 RESALEHUB_DESCRIBE(request_return, body, saved_address)
+RESALEHUB_DESCRIBE(withdraw, body, saved_address)
 RESALEHUB_DESCRIBE(approve_return, body, saved_address)
 RESALEHUB_DESCRIBE(set_return_address, body)
 RESALEHUB_DESCRIBE(reject_return, body)
@@ -371,12 +395,23 @@ struct claim_changed {
 struct return_address_set {
   seller_address to;
 };
+struct withdrawn {
+  history_entry entry;
+  quantities items;
+};
+struct withdrawals_taken_up {};  ///< None of them is waiting any more.
+struct withdrawal_carried_out {  ///< It has cancelled the order, or started a return.
+  advanced step;
+};
 using event =
     std::variant<placed, advanced, fully_refunded, reminded, shipment_recorded, wrong_code_entered,
                  return_changed, dispute_linked, items_refunded, refund_requested, payment_reported,
                  pickup_code_renewed, chargeback_opened, parts_counted, shipping_refunded,
                  money_moved, ended_by_chargeback, sale_restored, claim_changed, inquiry_opened,
-                 return_address_set, labels_changed>;
+                 return_address_set, labels_changed, withdrawn, withdrawals_taken_up,
+                 withdrawal_carried_out>;
+RESALEHUB_DESCRIBE(withdrawal_carried_out, step)
+RESALEHUB_DESCRIBE(withdrawn, entry, items)
 RESALEHUB_DESCRIBE(placed, id, checkout, details, pickup_code)
 RESALEHUB_DESCRIBE(advanced, action, to, entry)
 RESALEHUB_DESCRIBE(fully_refunded, at)
@@ -450,6 +485,21 @@ struct return_view {
   std::vector<std::string> photos = {};  ///< paths
   std::optional<user::address> address = {};
   std::optional<postage_payer> postage_paid_by = {};
+  bool is_withdrawal = false;
+};
+struct line_quantity {
+  std::string line_id;
+  std::int64_t quantity;
+};
+struct declared_withdrawal {
+  instant declared_at;
+  std::vector<line_quantity> lines;
+  bool is_waiting;
+};
+struct withdrawal_view {
+  std::optional<instant> ends_at;   ///< empty until the buyer has received the order
+  std::vector<line_quantity> left;  ///< neither withdrawn nor refunded
+  std::vector<declared_withdrawal> declared;
 };
 struct timer_view {
   milestone type;  ///< what happens unless somebody acts before
@@ -481,6 +531,8 @@ struct view {
   bool holds_until_completed = false;  ///< the seller is not paid during the return period
   bool needs_action = false;           ///< the order waits for the viewer
   std::optional<labels_view> labels = {};
+  std::optional<seller_terms_view> seller_terms = {};
+  std::optional<withdrawal_view> withdrawal = {};  ///< set if the seller has sold as a business
 };
 struct line_source {
   std::string line_id;
@@ -491,6 +543,8 @@ struct line_source {
 struct sources {
   std::vector<line_source> lines;
   std::vector<picture_id> return_photos;
+  user_id seller = {};
+  std::optional<resalehub::seller_terms> seller_terms = {};
 };
 /// Body of the live message "order.updated".
 struct order_updated {
@@ -520,6 +574,13 @@ struct money_data {
   /// The earning when all refunds are paid. Like `cause`, empty in events of earlier versions.
   std::optional<money> seller_gets;
 };
+/// Data of the public events about a withdrawal.
+struct withdrawal_data {
+  event_data order;
+  std::string order_number;     ///< as the shop shows it
+  std::string withdrawn_items;  ///< such as "2 × Cup, Teapot"; at most 20 lines
+  instant withdrawn_at;
+};
 /// Data of the public events about a parcel.
 struct shipment_data {
   event_data order;
@@ -533,18 +594,22 @@ RESALEHUB_DESCRIBE(totals_view, items, discount, shipping, total, refunded, refu
 RESALEHUB_DESCRIBE(fulfilment_view, method, address, shipment, pickup_code, pickup_tries_left,
                    tracking_url, late_at, is_arranged)
 RESALEHUB_DESCRIBE(return_view, reason, rejection, shipment, tracking_url, photos, address,
-                   postage_paid_by)
+                   postage_paid_by, is_withdrawal)
+RESALEHUB_DESCRIBE(line_quantity, line_id, quantity)
+RESALEHUB_DESCRIBE(declared_withdrawal, declared_at, lines, is_waiting)
+RESALEHUB_DESCRIBE(withdrawal_view, ends_at, left, declared)
 RESALEHUB_DESCRIBE(timer_view, type, due_at)
 RESALEHUB_DESCRIBE(view, id, order_group_id, checkout_id, payment_id, buyer_id, buyer, seller_id,
                    seller, status, payment_status, lines, totals, commission, earning, fulfilment,
                    return_, dispute_id, timers, placed_at, version, allowed_actions,
-                   holds_until_completed, needs_action, labels)
+                   holds_until_completed, needs_action, labels, seller_terms, withdrawal)
 RESALEHUB_DESCRIBE(line_source, line_id, listing_id, edition)
-RESALEHUB_DESCRIBE(sources, lines, return_photos)
+RESALEHUB_DESCRIBE(sources, lines, return_photos, seller, seller_terms)
 RESALEHUB_DESCRIBE(order_updated, order_id, status, allowed_actions)
 RESALEHUB_DESCRIBE_GROUP(event_data, buyer_id, seller_id, title, amount, by, deadline_at)
 RESALEHUB_DESCRIBE(placed_data, order, seller_gets)
 RESALEHUB_DESCRIBE(money_data, order, cause, seller_gets)
+RESALEHUB_DESCRIBE(withdrawal_data, order, order_number, withdrawn_items, withdrawn_at)
 RESALEHUB_DESCRIBE(shipment_data, order, carrier, tracking_number)
 
 inline void fill_later_members(totals_view& totals) {
@@ -565,7 +630,7 @@ RESALEHUB_PROTOCOL(
     command_list<client_reply<view, accept, ship, hand_over, mark_delivered, confirm_receipt,
                               cancel, request_return, approve_return, reject_return, cancel_return,
                               ship_return, receive_return, waive_return, set_return_address,
-                              request_label, cancel_label, request_return_label>,
+                              request_label, cancel_label, request_return_label, withdraw>,
                  client_reply<payment::refund_view, refund>,
                  client_reply<dispute::view, open_dispute>,
                  no_reply<place, report_payment, end_dispute, demand_refund, demand_return,

@@ -3,17 +3,19 @@
 #include <algorithm>
 
 #include "actors/entity/row_key.hpp"
+#include "actors/entity/staff_list.hpp"
 #include "actors/trade/order_amounts.hpp"
 #include "actors/trade/order_labels.hpp"
 #include "actors/trade/order_shares.hpp"
 #include "actors/trade/order_table.hpp"
+#include "actors/trade/sellers/withdrawal.hpp"
 #include "base/json.hpp"
 
 namespace resalehub::order {
 
 namespace {
 
-using order::apply_event;  // the overloads below would hide that of order_labels.hpp
+using order::apply_event;  // the overloads below would hide those of the other files
 
 // -- deadlines ------------------------------------------------------------------------------------
 
@@ -46,7 +48,7 @@ void start_deadline(state& s, const history_entry& entry) {
     case phase::received:
       // A return can end at its deadline, after the time for returns. The new deadline must differ
       // from that one, because only a changed deadline sets a timer.
-      s.deadline = std::max(at + milliseconds{1}, start_of_return_period(s, at) + terms.return_ms);
+      s.deadline = std::max(at + milliseconds{1}, start_of_return_period(s, at) + return_period(s));
       break;
     case phase::completed:  // `waive_return` does not shorten the time for reviews
       s.deadline = (entry.by == role::buyer ? std::max(at, previous) : at) + terms.return_ms / 2;
@@ -80,6 +82,7 @@ void apply_event(state& s, const advanced& e) {
   s.last_action = e.action;
   enter_phase(s, e.to, e.entry);
 }
+void apply_event(state& s, const withdrawal_carried_out& e) { apply_event(s, e.step); }
 void apply_event(state& s, const fully_refunded& e) {
   // The receipt of a return leads here at once, so it is the only action that can be a retry.
   if (s.last_action != action<receive_return>) s.last_action.clear();
@@ -140,6 +143,7 @@ void apply(state& s, const event& e) {
 std::string buyer_orders_index(const user_id& buyer) { return "orders/" + to_text(buyer); }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  staff_list::add_rows(s, rows);
   if (s.phase == phase::absent) return;
   rows.push_back({.index = buyer_orders_index(s.details.buyer),
                   .key = row_key::newest_first(s.details.placed_at, s.id),
@@ -192,10 +196,16 @@ constexpr auto shipment_types = make_event_types<shipment_data>(
         {"order.return_shipped", "The buyer sent items back."},
     },
     example_values);
+constexpr auto withdrawal_types = make_event_types<withdrawal_data>(
+    {
+        {"order.withdrawn", "The buyer withdrew from the sale of a business, or from some items."},
+        {"order.withdrawal_confirmed", "The receipt of a withdrawal. Only the buyer gets this."},
+    },
+    R"({"title":"City bicycle","order_number":"XS31-Z5N3","withdrawn_items":"1 × City bicycle"})");
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   if (!is_one_of<placed, advanced, fully_refunded, reminded, refund_requested, chargeback_opened,
-                 inquiry_opened, money_moved>(e))
+                 inquiry_opened, money_moved, withdrawn, withdrawal_carried_out>(e))
     return;
   const auto& entry = s.history.back();
   const auto name = "order." + std::string{name_of(entry.type)};
@@ -214,7 +224,11 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
       return feed.add(types["order.inquiry_opened"], data, std::vector{s.details.seller});
     return feed.add(types["order.chargeback_opened"], data, accounts);
   }
-  if (entry.amount) {
+  if (const auto* declared = std::get_if<withdrawn>(&e)) {
+    const auto shown = data_of_withdrawal(s, *declared, data);
+    feed.add(withdrawal_types["order.withdrawn"], shown, accounts);
+    feed.add(withdrawal_types["order.withdrawal_confirmed"], shown, std::vector{s.details.buyer});
+  } else if (entry.amount) {
     const auto* requested = std::get_if<refund_requested>(&e);
     feed.add(event_name<money_data>{name},
              {.order = data,
@@ -238,7 +252,7 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 }
 
 std::vector<event_type> public_event_types() {
-  return describe_events(placed_types, types, money_types, shipment_types);
+  return describe_events(placed_types, types, money_types, shipment_types, withdrawal_types);
 }
 
 }  // namespace resalehub::order

@@ -144,6 +144,8 @@ bool is_label_retry(const state& s, const command& c) {
   return is_one_of<cancel_label>(c) ? link->is_given_up : is_label_waiting(link);
 }
 
+bool has_unscanned_label(const state& s) { return is_label_waiting(find_label(s, outbound_label)); }
+
 bool is_parcel_lost(const state& s) {
   const auto* link = followed_label(s);
   return s.phase == phase::shipped && link != nullptr &&

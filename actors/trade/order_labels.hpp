@@ -13,6 +13,8 @@ void restrict_label_actions(const state& s, role who, std::vector<std::string>& 
 bool is_label_retry(const state& s, const command& c);
 /// Returns true if the order is cancelled at its deadline, instead of counting as received.
 bool is_parcel_lost(const state& s);
+/// Returns true while the label for the way to the buyer is being bought, or is ready for use.
+bool has_unscanned_label(const state& s);
 
 void apply_event(state& s, const labels_changed& e);
 

@@ -3,6 +3,7 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/trade/order_amounts.hpp"
 #include "actors/trade/order_draft.hpp"
+#include "actors/trade/sellers/withdrawal.hpp"
 
 namespace resalehub::order {
 namespace {
@@ -54,6 +55,9 @@ refusal handle(draft& d, const approve_return& c) {
   if (c.body != approval_body{}) TRY_VOID(require_format(d.ctx.format, 7));
   const auto asked = *d.s.latest_return;
   TRY(items, choose_items(asked.items, c.body.lines));
+  if (items != asked.items && is_sold_by_business(d.s))
+    return invalid_field("/lines", code::validation_failed,
+                         "a business must take back all items that the buyer returns in time");
   if (c.body.address) TRY_VOID(choose_return_address(d, *c.body.address, "/address"));
   offer_return_address(d, c.saved_address);
   if (items != asked.items) {

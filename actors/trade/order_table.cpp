@@ -4,6 +4,7 @@
 
 #include "actors/trade/order_amounts.hpp"
 #include "actors/trade/order_labels.hpp"
+#include "actors/trade/sellers/withdrawal.hpp"
 
 namespace resalehub::order {
 
@@ -59,6 +60,17 @@ std::optional<instant> late_at(const state& s) {
   return latest_parcel->occurred_at + s.details.terms.receive_ms / 2;
 }
 
+earning::order_stage stage_of(const state& s) {
+  using enum earning::order_stage;
+  if (s.reported.is_chargeback_open || s.reported.is_under_inquiry || pending_refunds(s) > 0)
+    return contested;
+  if (s.phase == phase::received && s.details.terms.holds_until_completed) return open;
+  if (awaits_seller(s) || s.phase == phase::shipped || s.phase == phase::delivered) return open;
+  const bool is_kept =
+      s.phase == phase::received || s.phase == phase::completed || s.phase == phase::closed;
+  return is_kept ? received : contested;
+}
+
 std::vector<std::string> allowed_actions(const state& s, role who) {
   auto names = table.allowed_actions(s.phase, who);
   if (s.details.delivery == shipping_method::pickup) std::erase(names, action<ship>);
@@ -77,6 +89,7 @@ std::vector<std::string> allowed_actions(const state& s, role who) {
   if (s.disputes.size() == disputes_max) std::erase(names, action<open_dispute>);
   if (s.reported.is_chargeback_open || is_fully_refunded(s)) std::erase(names, action<refund>);
   restrict_label_actions(s, who, names);
+  restrict_by_seller_kind(s, names);
   return names;
 }
 

@@ -2,6 +2,7 @@
 /// The transitions of an order, and the questions about its state that its rules and views share.
 /// Pure functions for the files of the order.
 
+#include "actors/money/earning.hpp"
 #include "actors/trade/order.hpp"
 
 namespace resalehub::order {
@@ -116,6 +117,23 @@ inline constexpr auto table = make_state_machine<phase>({
     {phase::disputed, action<demand_refund>, role::saga, phase::received},
     {phase::disputed, action<demand_return>, role::saga, phase::returning},
     {phase::disputed, action<demand_replacement>, role::saga, phase::accepted},
+
+    // See sellers/withdrawal.hpp.
+    {phase::paid, action<withdraw>, role::buyer, phase::paid},
+    {phase::accepted, action<withdraw>, role::buyer, phase::accepted},
+    {phase::shipped, action<withdraw>, role::buyer, phase::shipped},
+    {phase::delivered, action<withdraw>, role::buyer, phase::delivered},
+    {phase::received, action<withdraw>, role::buyer, phase::received},
+    {phase::return_requested, action<withdraw>, role::buyer, phase::return_requested},
+    {phase::return_rejected, action<withdraw>, role::buyer, phase::return_rejected},
+    {phase::returning, action<withdraw>, role::buyer, phase::returning},
+    {phase::return_shipped, action<withdraw>, role::buyer, phase::return_shipped},
+    {phase::disputed, action<withdraw>, role::buyer, phase::disputed},
+    {phase::paid, action<withdrawal_carried_out>, role::system, phase::cancelled},
+    {phase::accepted, action<withdrawal_carried_out>, role::system, phase::cancelled},
+    {phase::delivered, action<withdrawal_carried_out>, role::system, phase::returning},
+    {phase::received, action<withdrawal_carried_out>, role::system, phase::returning},
+    {phase::return_requested, action<withdrawal_carried_out>, role::system, phase::returning},
 });
 
 std::optional<role> role_of(const state& s, const entity_id& caller);
@@ -134,6 +152,7 @@ std::int64_t disputed_amount(const state& s);
 std::vector<picture_id> return_photos(const state& s);
 /// Returns when a parcel that is on its way can be reported as not received.
 std::optional<instant> late_at(const state& s);
+earning::order_stage stage_of(const state& s);
 
 /// Returns the actions of the table whose further conditions hold.
 std::vector<std::string> allowed_actions(const state& s, role who);

@@ -5,6 +5,7 @@
 #include "actors/trade/order_labels.hpp"
 #include "actors/trade/order_shares.hpp"
 #include "actors/trade/order_table.hpp"
+#include "actors/trade/sellers/withdrawal.hpp"
 #include "actors/trade/tracking_links.hpp"
 
 namespace resalehub::order {
@@ -46,7 +47,10 @@ state amounts_of(const state& s) {
 }
 
 sources sources_of(const state& s) {
-  sources out{.lines = {}, .return_photos = return_photos(s)};
+  sources out{.lines = {},
+              .return_photos = return_photos(s),
+              .seller = s.details.seller,
+              .seller_terms = s.details.lines.front().seller_terms};
   for (const auto& line : s.details.lines)
     out.lines.push_back({.line_id = std::to_string(line.number),
                          .listing_id = line.item.listing_id,
@@ -80,7 +84,8 @@ return_view return_of(const state& s, role who) {
                   .rejection = latest.rejection,
                   .shipment = latest.shipment,
                   .tracking_url = link_to(latest.shipment),
-                  .postage_paid_by = latest.postage_paid_by};
+                  .postage_paid_by = latest.postage_paid_by,
+                  .is_withdrawal = latest.is_withdrawal};
   const auto photos = return_photos(s).size();
   for (std::size_t number = 1; number <= photos; ++number)
     out.photos.push_back("/v1/orders/" + to_text(s.id) + "/return/photos/" +
@@ -123,7 +128,10 @@ view view_of(const state& s, const entity_id& viewer) {
            .allowed_actions = allowed_actions(s, who),
            .holds_until_completed = sold.terms.holds_until_completed,
            .needs_action = waits_for(s, who),
-           .labels = labels_view_of(s, who)};
+           .labels = labels_view_of(s, who),
+           .withdrawal = withdrawal_view_of(s)};
+  if (const auto terms = make_seller_terms_views(sold.lines); !terms.empty())
+    out.seller_terms = terms.front();
   if (who != role::buyer) {
     const auto shares = ledger::shares_of(sale_of(s));
     out.commission = money{shares.commission, sold.total.currency};

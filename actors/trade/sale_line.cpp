@@ -1,5 +1,7 @@
 #include "actors/trade/sale_line.hpp"
 
+#include <algorithm>
+
 #include "base/check.hpp"
 
 namespace resalehub {
@@ -29,6 +31,18 @@ std::vector<line_view> make_line_views(const std::vector<sale_line>& lines) {
   std::vector<line_view> views;
   views.reserve(lines.size());
   for (const auto& line : lines) views.push_back(make_line_view(line));
+  return views;
+}
+
+std::vector<seller_terms_view> make_seller_terms_views(const std::vector<sale_line>& lines) {
+  std::vector<seller_terms_view> views;
+  for (const auto& line : lines) {
+    if (!line.seller_terms) continue;
+    const seller_terms_view one{.seller_id = line.item.seller_id,
+                                .kind = line.seller_terms->kind,
+                                .return_days = line.seller_terms->return_days};
+    if (std::find(views.begin(), views.end(), one) == views.end()) views.push_back(one);
+  }
   return views;
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "actors/accounts/person.hpp"
+#include "actors/accounts/seller_kind.hpp"
 #include "actors/catalog/shipping.hpp"
 #include "actors/entity/ids.hpp"
 #include "actors/market/fee_formula.hpp"
@@ -39,10 +40,13 @@ struct sale_line {
   std::int64_t bundle_percent_off = 0;
   std::optional<std::uint32_t> edition = {};    ///< see actors/catalog/edition.hpp; empty: 0
   std::optional<delivery_terms> delivery = {};  ///< of the listing; only a checkout has it
+  /// The same in all lines of a seller. Empty in a cart, and if the seller has declared no kind.
+  std::optional<resalehub::seller_terms> seller_terms = {};
   static constexpr std::string_view packed_only_if_set[] = {
-      "category", "fees", "bundle_percent_off", "edition", "delivery"};
+      "category", "fees", "bundle_percent_off", "edition", "delivery", "seller_terms"};
 };
-RESALEHUB_DESCRIBE(sale_line, number, item, category, fees, bundle_percent_off, edition, delivery)
+RESALEHUB_DESCRIBE(sale_line, number, item, category, fees, bundle_percent_off, edition, delivery,
+                   seller_terms)
 
 /// Returns the buyer's fee for one piece, in minor units.
 std::int64_t unit_buyer_fee(const sale_line& line);
@@ -66,6 +70,16 @@ inline void fill_later_members(line_view& line) {
   line.buyer_unit_price = line.item.unit_price;
   line.buyer_line_total = line.line_total;
 }
+
+struct seller_terms_view {
+  user_id seller_id;
+  seller_kind kind;
+  std::int64_t return_days;
+};
+RESALEHUB_DESCRIBE(seller_terms_view, seller_id, kind, return_days)
+
+/// Returns one entry for each seller whose lines have terms.
+std::vector<seller_terms_view> make_seller_terms_views(const std::vector<sale_line>& lines);
 
 line_view make_line_view(const sale_line& line);
 std::vector<line_view> make_line_views(const std::vector<sale_line>& lines);

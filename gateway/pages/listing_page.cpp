@@ -1,11 +1,13 @@
-// The page of a listing (web/src/catalog/listing.tsx). It costs one read, like the listing's JSON.
-// The shop appends reviews, questions and other listings below it.
+// The page of a listing (web/src/catalog/listing.tsx). It costs one read, like the listing's JSON,
+// and one more if the market asks for the kinds of sellers. The shop appends reviews, questions and
+// other listings below it.
 
 #include "gateway/pages/addresses.hpp"
 #include "gateway/pages/category_texts.hpp"
 #include "gateway/pages/page_parts.hpp"
 #include "gateway/pages/product_data.hpp"
 #include "gateway/pages/public_pages.hpp"
+#include "gateway/pages/seller_parts.hpp"
 #include "gateway/pages/shop_build.hpp"
 #include "gateway/pages/visitor_api.hpp"
 #include "gateway/pages/web_files.hpp"
@@ -87,6 +89,7 @@ void add_availability(html& out, const page_visit& visit, const listing::view& l
   auto& texts = visit.texts;
   const auto ad_state = shown_ad_state(listing, visit.loop.shared.now());
   const auto words = [&]() -> std::string {
+    if (listing.is_unavailable) return texts.text("listing.unavailable");
     if (!ad_state.empty()) return texts.text("classified.states." + ad_state);
     if (listing.status != listing::phase::published)
       return texts.text("listing.statuses.", listing.status);
@@ -152,7 +155,7 @@ void add_facts(html& out, const page_visit& visit, const listing::view& listing,
 }
 
 html listing_main(const page_visit& visit, const listing::view& listing,
-                  const std::vector<filled_field>& fields) {
+                  const user::public_profile& seller, const std::vector<filled_field>& fields) {
   const auto& details = listing.details;
   auto out = make_html(R"(<main id="main" class="page wide"><article class="listing">)");
   add_gallery(out, visit, listing);
@@ -161,12 +164,14 @@ html listing_main(const page_visit& visit, const listing::view& listing,
   out.add("<h1>{}</h1>", details.title.value);
   add_listing_price(out, visit, listing);
   add_availability(out, visit, listing);
-  if (listing.classified) add_contact_actions(out, visit, listing);
-  else add_buying_actions(out, visit, listing);
+  out.add("{}", page_parts::seller_note(visit, seller, !listing.classified));
+  if (!listing.is_unavailable)
+    (listing.classified ? add_contact_actions : add_buying_actions)(out, visit, listing);
   add_facts(out, visit, listing, fields);
   if (!details.description.value.empty())
     out.add(R"(<p class="description">{}</p>)", details.description.value);
-  out.add("<p>{}</p></div></article></main>",
+  out.add("{}{}<p>{}</p></div></article></main>", page_parts::product_safety(visit, details),
+          page_parts::business_facts(visit, seller),
           page_parts::report_link(visit, listing.id, "moderation.reportListing"));
   return out;
 }
@@ -179,7 +184,8 @@ std::string listing_preview_path(const listing::details& details) {
   return find_web_file(path) == nullptr ? std::string{} : path;
 }
 
-served_page page_of_listing(const page_visit& visit, const listing::view& listing) {
+served_page page_of_listing(const page_visit& visit, const listing::view& listing,
+                            const user::public_profile& seller) {
   const auto& details = listing.details;
   std::vector<filled_field> fields;
   if (details.fields)
@@ -194,7 +200,7 @@ served_page page_of_listing(const page_visit& visit, const listing::view& listin
           .preview_title = offer,
           .preview_picture_path = listing_preview_path(details),
           .head = product_data(visit, listing, path, brand_among(fields)),
-          .main = listing_main(visit, listing, fields)};
+          .main = listing_main(visit, listing, seller, fields)};
 }
 
 }  // namespace
@@ -202,8 +208,18 @@ served_page page_of_listing(const page_visit& visit, const listing::view& listin
 page_result write_listing_page(const page_visit& visit, std::string_view name) {
   if (!id_from_text<listing_id>(name)) co_return no_resource_problem();
   CO_TRY(response, co_await get_as_visitor(visit, "/v1/listings/" + std::string{name}));
-  auto page = page_of_listing(visit, body_as<listing::view>(response));
+  const auto& listing = body_as<listing::view>(response);
+  document_ptr seller;
+  if (visit.settings.duties().seller_kinds.on) {
+    const auto path = "/v1/users/" + to_text(listing.seller_id);
+    auto found = co_await get_as_visitor(visit, path);
+    if (found) seller = *std::move(found);
+    else if (found.problem().code != code::not_found) co_return std::move(found).problem();
+  }
+  auto page = page_of_listing(
+      visit, listing, seller ? body_as<user::public_profile>(seller) : user::public_profile{});
   write_json_member(page.data, "listing", response);
+  if (seller) write_json_member(page.data, "seller", seller);
   co_return page;
 }
 

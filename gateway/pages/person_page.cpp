@@ -5,6 +5,7 @@
 #include "gateway/pages/addresses.hpp"
 #include "gateway/pages/page_parts.hpp"
 #include "gateway/pages/public_pages.hpp"
+#include "gateway/pages/seller_parts.hpp"
 #include "gateway/pages/shop_build.hpp"
 #include "gateway/pages/visitor_api.hpp"
 
@@ -40,6 +41,13 @@ html person_header(const page_visit& visit, const user::public_profile& person) 
   out.add("</div></div>{}</header>",
           person.seller ? page_parts::button("primary", texts.text("wishes.follow")) : html{});
   return out;
+}
+
+html seller_of_person(const page_visit& visit, const user::public_profile& person) {
+  if (!person.seller || !visit.settings.duties().seller_kinds.on) return {};
+  return make_html(R"(<div class="seller-kind">{}{}</div>)",
+                   page_parts::seller_note(visit, person, visit.settings.has_checkout()),
+                   page_parts::business_facts(visit, person));
 }
 
 void add_review(html& out, const page_visit& visit, const review::view& review) {
@@ -123,7 +131,8 @@ page_result write_person_page(const page_visit& visit, std::string_view name) {
   if (!page.path.empty() && !cursor.empty())
     page.path = with_parameter(page.path, "cursor", cursor);
   page.main.add(
-      R"(<main id="main" class="page wide">{}{}{}{}</main>)", person_header(visit, person),
+      R"(<main id="main" class="page wide">{}{}{}{}{}</main>)", person_header(visit, person),
+      seller_of_person(visit, person),
       review_list(visit, body_as<list_page>(as_seller), "reviews.asSeller", person.rating),
       review_list(visit, body_as<list_page>(as_buyer), "reviews.asBuyer", person.buyer_rating),
       listings_of_person(visit, person, body_as<list_page>(listings)));

@@ -63,6 +63,20 @@ handler_result change_password(request_context& context, const user::password_bo
   co_return no_content();
 }
 
+/// A declaration cannot wait for a moderator, so only a rule that blocks applies to the name.
+handler_result declare_seller_kind(request_context& context, const user::declaration_body& body) {
+  const auto format = context.services().ports.entities.cluster_format();
+  if (!has_seller_kinds(format)) co_return *require_format(format, data_format);
+  if (body.business) {
+    const auto& name = body.business->address.name.value;
+    CO_TRY(screened, co_await screen_text(context, moderation::content_kind::profile, name));
+    if (screened.action == moderation::rule_action::block)
+      co_return moderation::content_blocked_problem();
+  }
+  const user::declare_kind command{body};
+  co_return co_await context.relay(context.user(), command);
+}
+
 // -- addresses ------------------------------------------------------------------------------------
 
 /// Returns the id of an address, which the client has chosen.
@@ -173,6 +187,16 @@ api_resource user_routes() {
                .responses = {json_response_spec<user::seller_view>()},
                .example_values = R"({"status": "open"})",
                .addresses_caller = true}),
+          {.at = {put, "/v1/me/seller/declaration"},
+           .summary = "Says whether you sell as a private person or as a business.",
+           .description = "A business sends its details, with a phone number. Everybody can read "
+                          "them in your profile. The change applies to all your listings at once, "
+                          "but not to orders and checkouts that exist.",
+           .handler = with_body<declare_seller_kind>,
+           .responses = {json_response_spec<user::seller_declaration>()},
+           .problems = {code::invalid_transition, code::limit_exceeded, code::content_blocked},
+           .example_values = R"({"kind": "business", "phone": "+49 40 123456", "number": 1})",
+           .addresses_caller = true},
       }};
 }
 

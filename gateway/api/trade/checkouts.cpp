@@ -5,6 +5,7 @@
 #include "gateway/api/money/declines.hpp"
 #include "gateway/api/trade/bundle_discounts.hpp"
 #include "gateway/api/trade/coupons.hpp"
+#include "gateway/api/trade/seller_kinds.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -103,6 +104,7 @@ task<result<checkout::start>> make_start_command(const request_context& context,
     CO_TRY_VOID(co_await check_recent_declines(context));
   CO_TRY(start, co_await make_command_from_source(context, body));
   start.terms = context.services().options.order_terms.in_format(format);
+  CO_TRY_VOID(co_await add_seller_terms(context, start.lines, body.seller_kind));
   start.sells_labels = market_sells_labels(context);
   if (!start.offer) {
     pieces_by_seller pieces;
@@ -181,6 +183,7 @@ api_resource checkout_routes() {
         "display_name": "Mara",
         "is_payment_clearing": false, "decline_code": null, "dropped_payment_id": null,
         "order_ids": [], "coupons": [], "requirements": [], "bundle_discounts": [],
+        "seller_terms": [], "seller_kind": null,
         "allowed_actions": ["reserve", "complete", "cancel", "update"],
         "cart_id": "crt_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
         "payment_method": "pm_card_visa"
@@ -192,6 +195,7 @@ api_resource checkout_routes() {
                "Send `cart_id`, `offer_id`, or `listing_id` and `quantity`. The checkout keeps the "
                "fees of this moment, or those of the offer. With `listing_id`, send the "
                "`buyer_price` that you have shown: another one is refused with `price_changed`. "
+               "So is another `seller_kind`, with `seller_changed`. "
                "`address` and `shipments` set the delivery. Without `complete`, nothing is "
                "reserved yet. With it, the checkout is also reserved and paid, unless its total "
                "differs from `expected_total`. If a final refusal has `meta.checkout_id`, continue "
@@ -204,7 +208,8 @@ api_resource checkout_routes() {
                         code::coupon_unavailable, code::reservation_expired, code::price_changed,
                         code::payment_declined, code::limit_exceeded, code::payment_action_required,
                         code::provider_error, code::checkout_completed, code::payment_refused,
-                        code::payment_pending, code::amount_too_small, code::delivery_unavailable}},
+                        code::payment_pending, code::amount_too_small, code::delivery_unavailable,
+                        code::seller_changed}},
           list_route<checkout::view>({.at = {get, "/v1/checkouts"},
                                       .summary = "Lists your checkouts, newest first.",
                                       .handler = list_checkouts}),

@@ -5,6 +5,7 @@
 #include "actors/trade/checkout.hpp"
 #include "actors/trade/order.hpp"
 #include "gateway/api/trade/order_records.hpp"
+#include "gateway/api/trade/seller_kinds.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -333,6 +334,11 @@ api_resource order_routes() {
           api::query<order::read>({.at = {get, "/v1/admin/orders/{id}"},
                                    .summary = "Returns any order.",
                                    .caller = access::support}),
+          {.at = {get, "/v1/admin/orders/{id}/events"},
+           .summary = "Lists the history of any order, oldest first, on one page.",
+           .caller = access::support,
+           .handler = list_order_events,
+           .responses = {page_response_spec<order::history_entry>()}},
           money_by_hand(order_refund_route("/admin/refunds")),
           admin_route(api::query<order::read>(
               {.at = {get, "/admin/orders/{id}"}, .summary = "Returns any order."})),
@@ -343,6 +349,7 @@ api_resource order_routes() {
                    "Cancels an order, refunds it and restocks its items."))),
       }};
   add_order_record_routes(orders);
+  add_seller_kind_routes(orders);
   return orders;
 }
 

@@ -51,6 +51,11 @@ given_user selling() {
 given_user with_cart() {
   return with({begun, registered{noon}, session_opened{1, noon}, cart_opened{ann_cart}});
 }
+declaration_body as_business() {
+  business_details business{.address = home, .email = "shop@example.org", .vat_number = "DE123"};
+  business.address.phone = "+49 40 123";
+  return {seller_kind::business, business};
+}
 sign_up of_ann() { return {.profile = begun.profile, .password_hash = "hash"}; }
 
 }  // namespace
@@ -316,7 +321,7 @@ TEST_CASE("everybody may know a person's name and whether they sell") {
         R"({"id":")" + to_text(ann) +
             R"(","display_name":"Ann","created_at":"2026-01-01T12:00:00.000Z","seller":true,)"
             R"("avatar":null,"verification":{"email_verified":false,"phone_verified":false},)"
-            R"("rating":null,"buyer_rating":null})");
+            R"("rating":null,"buyer_rating":null,"seller_declaration":null})");
   CHECK_FALSE(registering().ask(bob, read_public_profile{}).ok());
 }
 
@@ -432,9 +437,41 @@ TEST_CASE("any accepted sequence keeps sessions bounded and the seller account o
   CHECK(accepted > 2000);
 }
 
+TEST_CASE("a business needs its details, and each declaration keeps them for its orders") {
+  auto one = selling();
+  auto wrong = as_business();
+  SECTION("no details") { wrong.business.reset(); }
+  SECTION("details of a private seller") { wrong.kind = seller_kind::private_; }
+  SECTION("no phone") { wrong.business->address.phone.reset(); }
+  SECTION("no e-mail address") { wrong.business->email = "shop"; }
+  one.when(ann, declare_kind{wrong}).refused(code::validation_failed);
+  one.when(bob, declare_kind{as_business()}).refused(code::not_found);
+  CHECK(one.when(ann, declare_kind{as_business()}).effects<store_row>().at(0).index ==
+        declarations_index(ann));
+  one.after(ann, declare_kind{as_business()});
+  CHECK(one.when(ann, declare_kind{as_business()}).made().events.empty());
+  const auto changed = one.when(ann, declare_kind{{seller_kind::private_}});
+  CHECK(changed.state().declaration->number == 2);
+  CHECK(changed.made().effects.empty());
+}
+
+TEST_CASE("an invoice names the business, else a saved address, else the display name") {
+  auto one = active();
+  const auto named = [&] {
+    return one.when(nth<invoice_series_id>(1), name_customer{}).reply_as<customer>();
+  };
+  CHECK(named() == customer{.name = "Ann"});
+  one.after(ann, save_address{"home", home});
+  CHECK(named() == customer{"Ann Lee", "Harbour Street 5\n20095 Hamburg", "DE"});
+  one.after(ann, declare_kind{as_business()});
+  CHECK(named().vat_number == "DE123");
+}
+
 TEST_CASE("golden bytes of user events decode") {
   check_golden<event>("user",
                       {anonymized{},
+                       kind_declared{{1, as_business()}},
+                       alerted{{alert_topic::approval_requested, nth<approval_id>(1), noon}},
                        roles_set{{staff_role::support}},
                        standing_set{account_standing::banned, restriction_reason::spam},
                        key_saved{2, {std::string{"Sync"}, {"orders:read"}, noon}, true},

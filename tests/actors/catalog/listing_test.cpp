@@ -232,11 +232,12 @@ TEST_CASE("the view of a listing contains the actions allowed to its viewer") {
           R"(","display_name":"","rating":null},"title":"A bicycle","description":"Red","category":"bikes","condition":"good",)"
           R"("price":{"amount":1000,"currency":"EUR"},"shipping_options":null,)"
           R"("allow_offers":null,"language":null,"location":null,"images":null,"fields":null,)"
-          R"("delivery":null,"quantity":2,"available":2,)"
+          R"("delivery":null,"product_safety":null,"quantity":2,"available":2,)"
           R"("status":"draft","version":1,"created_at":"2026-01-01T12:00:00.000Z",)"
           R"("updated_at":"2026-01-01T12:00:00.000Z","published_at":null,)"
           R"("allowed_actions":["edit","publish","adjust_stock","remove"],"case_id":null,)"
-          R"("buyer_price":{"amount":1000,"currency":"EUR"},"way_to_sell":"buy","classified":null})");
+          R"("buyer_price":{"amount":1000,"currency":"EUR"},"way_to_sell":"buy","classified":null,)"
+          R"("is_unavailable":false})");
   CHECK_THAT(on_sale().view_for(bob), Catch::Contains(R"("allowed_actions":[],"case_id":null,)"));
 }
 
@@ -275,7 +276,10 @@ TEST_CASE("a change of a listing is pushed to those who look at it") {
 }
 
 TEST_CASE("public lists have published listings; the seller's list all but removed") {
-  const auto count = [](const given_listing& g) { return g.rows().size(); };
+  const auto count = [](const given_listing& g) {  // without the lists of the staff
+    return std::ranges::count_if(g.rows(),
+                                 [](const index_row& r) { return !r.index.starts_with("list/"); });
+  };
   CHECK(count(nothing()) == 0);
   CHECK(count(draft()) == 3);
   CHECK(count(on_sale()) == 4);

@@ -81,12 +81,43 @@ details sold_lamps(std::int64_t each, std::int64_t coupon, std::int64_t shipping
   return sale;
 }
 
+details sold_as(seller_kind kind) {
+  auto sale = sold();
+  for (auto& line : sale.lines)
+    line.seller_terms = seller_terms_for({.private_return_days = 3}, kind, 1);
+  return sale;
+}
+
 given_order absent() { return {self}; }
 given_order paid() { return absent().after(purchase, place{sold()}); }
 given_order to_pick_up() { return absent().after(purchase, place{sold(shipping_method::pickup)}); }
 given_order shipped() { return paid().after(ann, ship{box}); }
 given_order received(const details& sale = sold()) {
   return absent().after(purchase, place{sale}).after(ann, ship{box}).after(bob, confirm_receipt{});
+}
+
+given_order paid_to_business() {
+  return absent().after(purchase, place{sold_as(seller_kind::business)});
+}
+given_order received_from_business() { return received(sold_as(seller_kind::business)); }
+const withdraw from_one_cup{{one_cup}, workshop};
+const withdraw from_all{{}, workshop};
+
+/// Returns an order of a business in each phase in which the buyer may withdraw.
+std::vector<given_order> withdrawable_orders() {
+  const auto on_its_way = paid_to_business().after(ann, ship{box});
+  const auto asked = received_from_business().after(bob, request_return{{"Ugly"}, workshop});
+  const auto approved = given_order{asked}.after(ann, approve_return{});
+  return {paid_to_business(),
+          paid_to_business().after(ann, accept{}),
+          on_its_way,
+          given_order{on_its_way}.after(ann, mark_delivered{}),
+          given_order{on_its_way}.after(bob, complaint),
+          received_from_business(),
+          asked,
+          approved,
+          given_order{approved}.after(bob, ship_return{box}),
+          given_order{approved}.after(ann, receive_return{{true, one_cup}})};
 }
 
 /// Returns the commands of one type that a decision sends.
@@ -146,7 +177,8 @@ std::vector<tried_command<command>> all_commands(const state& s) {
            accept{}, ship{box}, hand_over{{s.pickup_code}}, mark_delivered{}, confirm_receipt{},
            cancel{}, request_return{{"Too small", one_cup}}, approve_return{},
            reject_return{{"Used"}}, cancel_return{}, ship_return{box}, receive_return{{true}},
-           refund{{.lines = one_cup}}, complaint, waive_return{}, set_return_address{{workshop}}})
+           refund{{.lines = one_cup}}, complaint, waive_return{}, set_return_address{{workshop}},
+           from_all, from_one_cup})
     all.insert(all.end(),
                {{role::buyer, bob, c}, {role::seller, ann, c}, {role::staff, operator_caller, c}});
   return all;
@@ -204,11 +236,14 @@ TEST_CASE("an order takes every transition of its table and no other", "[order]"
   auto with_label = sold();
   with_label.address = flat;
   with_label.label.emplace();
-  check_transitions<given_order>({absent(), to_pick_up(), to_pick_up().after(ann, accept{}),
-                                  returning, absent().after(purchase, place{with_label})},
-                                 with_chargeback,
-                                 {"disputed refund", "received cancel", "refunded receive_return",
-                                  "return_rejected receive_return"});
+  std::vector<given_order> starts{absent(), to_pick_up(), to_pick_up().after(ann, accept{}),
+                                  returning, absent().after(purchase, place{with_label})};
+  for (const auto& one : withdrawable_orders()) starts.push_back(one);
+  // The last two are retries of a command after which a waiting withdrawal has started its return.
+  check_transitions(
+      starts, with_chargeback,
+      {"disputed refund", "received cancel", "refunded receive_return",
+       "return_rejected receive_return", "returning confirm_receipt", "returning request_return"});
 }
 
 TEST_CASE("the seller is reminded, and an order that is not shipped is cancelled", "[order]") {
@@ -449,8 +484,9 @@ TEST_CASE("a replacement that is not sent refunds only the disputed items", "[or
 
 TEST_CASE("no sequence of commands refunds or restocks more than was sold", "[order]") {
   std::mt19937_64 random{1};
-  for (int run = 0; run < 100; ++run) {
+  for (int run = 0; run < 150; ++run) {
     auto one = run % 2 == 0 ? paid() : shipped();
+    if (run >= 100) one = run % 2 == 0 ? paid_to_business() : received_from_business();
     std::int64_t amount = 0;
     std::int64_t items = 0;
     for (int step = 0; step < 150; ++step) {
@@ -742,6 +778,90 @@ TEST_CASE("the review of a dispute is no longer than its limit", "[order]") {
   CHECK(sent<dispute::open>(shipped().when(bob, hurried)).at(0).terms.review_ms == days{2});
 }
 
+TEST_CASE("only the sale of a business can be withdrawn from, by its buyer", "[order]") {
+  paid().when(bob, from_all).refused(code::invalid_transition);
+  received(sold_as(seller_kind::private_)).when(bob, from_all).refused(code::invalid_transition);
+  paid_to_business().when(ann, from_all).refused(code::not_found);
+  std::set<phase> phases;
+  for (const auto& one : withdrawable_orders()) {
+    phases.insert(one.state().phase);
+    CHECK(one.when(bob, from_all).state().withdrawals.size() == 1);
+  }
+  CHECK(phases.size() == 10);
+}
+
+TEST_CASE("a withdrawal before the sending is refunded at once, with the delivery", "[order]") {
+  auto one = paid_to_business().after(ann, accept{});
+  const auto part = one.when(bob, from_one_cup);
+  CHECK(std::pair{refunded_by(part), restocked_by(part)} ==
+        std::pair<std::int64_t, std::int64_t>{333, 1});
+  CHECK(part.state().phase == phase::accepted);
+  const auto rest = one.after(bob, from_one_cup).when(bob, from_all);
+  CHECK(std::pair{refunded_by(rest), restocked_by(rest)} ==
+        std::pair<std::int64_t, std::int64_t>{3500 - 333, 3});
+  CHECK(rest.state().phase == phase::cancelled);
+}
+
+TEST_CASE("a withdrawal waits for the parcel, and then its return is approved", "[order]") {
+  auto one = paid_to_business().after(ann, ship{box});
+  CHECK(refunded_by(one.when(bob, from_all)) == 0);
+  CHECK(one.after(bob, from_all).state().phase == phase::shipped);
+  one.when(bob, from_all).refused(code::invalid_transition);
+  CHECK(one.after(ann, mark_delivered{}).when(bob, complaint).state().phase == phase::disputed);
+  CHECK(one.after(bob, confirm_receipt{}).state().phase == phase::returning);
+  CHECK_THAT(one.view_for(bob), Catch::Contains("Hauptstraße 1"));
+  CHECK(refunded_by(one.when(ann, receive_return{{true}})) == 3500);
+}
+
+TEST_CASE("a withdrawal waits while a label may be on a parcel", "[order]") {
+  auto sale = sold_as(seller_kind::business);
+  sale.address = flat;
+  sale.label.emplace();
+  auto one = absent().after(purchase, place{sale}).after(ann, request_label{{workshop}});
+  CHECK(one.after(bob, from_all).state().phase == phase::accepted);
+  CHECK(refunded_by(one.when(ann, cancel_label{})) == 3500);
+  const report_shipment arrived{1, shipment::phase::delivered, "DHL", "0034"};
+  CHECK(one.after(shipment::derive_id(self, 0), arrived).state().phase == phase::delivered);
+  CHECK(one.after(bob, confirm_receipt{}).state().phase == phase::returning);
+}
+
+TEST_CASE("each kind of seller has its period, and a withdrawal has all of day 14", "[order]") {
+  CHECK(received(sold_as(seller_kind::private_)).state().deadline == noon + days{3});
+  auto one = received_from_business();
+  const auto end = noon + days{15};
+  CHECK(one.state().deadline == end);
+  CHECK(one.at(end - milliseconds{1}).when(bob, from_all).state().phase == phase::returning);
+  one.at(end).when(bob, from_all).refused(code::invalid_transition);
+}
+
+TEST_CASE("a business cannot refuse a return, and its buyer cannot give the right up", "[order]") {
+  auto one = received_from_business();
+  one.when(bob, waive_return{}).refused(code::invalid_transition);
+  one.after(bob, request_return{{"Ugly"}});
+  one.when(ann, reject_return{{"No"}}).refused(code::invalid_transition);
+  one.when(ann, approve_return{{.lines = one_cup}}).refused(code::validation_failed);
+  auto of_private = received(sold_as(seller_kind::private_)).after(bob, request_return{{"Ugly"}});
+  CHECK(of_private.after(ann, reject_return{{"No"}}).state().phase == phase::return_rejected);
+}
+
+TEST_CASE("a retry of one return's receipt does not refund the next withdrawal", "[order]") {
+  auto one = received_from_business().after(bob, from_one_cup).after(bob, from_all);
+  CHECK(refunded_by(one.when(ann, receive_return{{true}})) == 333);
+  CHECK(one.after(ann, receive_return{{true}}).state().phase == phase::returning);
+  CHECK(one.when(ann, receive_return{{true}}).made().events.empty());
+  one.after(bob, ship_return{box});
+  CHECK(refunded_by(one.when(ann, receive_return{{true}})) == 3500 - 333);
+}
+
+TEST_CASE("after five partial withdrawals only all that is left can follow", "[order]") {
+  auto sale = sold_lamps(100, 0, 0, 8);
+  sale.lines[0].seller_terms = seller_terms_for({}, seller_kind::business, 1);
+  auto one = absent().after(purchase, place{sale});
+  for (std::size_t n = 0; n < partial_withdrawals_max; ++n) one.after(bob, from_one_cup);
+  one.when(bob, from_one_cup).refused(code::limit_exceeded);
+  CHECK(refunded_by(one.when(bob, from_all)) == 300);
+}
+
 TEST_CASE("every milestone of an order is a declared public event", "[order]") {
   std::set<std::string_view> declared;
   for (const auto& type : find_entity_kind(order_id::kind)->event_types) declared.insert(type.name);
@@ -780,6 +900,10 @@ TEST_CASE("golden bytes of order events decode", "[order]") {
        inquiry_opened{},
        return_changed{{{{1, 1}}, "Broken", {}, {}, cracks, postage_payer::seller, {{1, 2}}}},
        return_address_set{{workshop}},
+       placed{self, purchase, sold_as(seller_kind::business)},
+       withdrawn{entry, {{1, 2}}},
+       withdrawals_taken_up{},
+       withdrawal_carried_out{{"withdraw", phase::returning, entry}},
        labels_changed{{.links = {{0, {.id = nth<shipment_id>(1)}}}, .withheld = 5}}});
 }
 

@@ -1,8 +1,8 @@
 // The workload "histories": random purchases in two currencies are paid in every way of the
-// sandbox, then cancelled, shipped, returned or disputed, while refunds, chargebacks, payouts and
-// bank returns interfere. Payouts wait for funds, are converted, and meet closed accounts.
-// `verify` must find no violation, during the faults or after them. In the
-// end the ledger must agree to the cent with what the providers have taken in and paid out.
+// sandbox, then cancelled, shipped, returned, withdrawn from or disputed, while refunds,
+// chargebacks, payouts and bank returns interfere. Payouts wait for funds, are converted, and meet
+// closed accounts. `verify` must find no violation, during the faults or after them. In the end the
+// ledger must agree to the cent with what the providers have taken in and paid out.
 //
 // The workload "fees" does the same under changing fee rules (changing_fees.hpp), with shipping and
 // refunds of single pieces. The workload "labels" does it with shipping labels
@@ -23,6 +23,7 @@
 #include "tests/simulation/workloads/changing_fees.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/deals/parcel_labels.hpp"
+#include "tests/simulation/workloads/deals/withdrawal_checks.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 #include "tests/support/market_facts.hpp"
 
@@ -147,6 +148,11 @@ class history_workload final : public client_workload {
     if (one_in(3)) wanted.terms.first_sales = balance::first_sales_hold{2, some_seconds()};
     for (const auto& quote : quotes_[random_.one_of(currencies_)])
       if (wanted.lines.empty() || one_in(2)) wanted.lines.push_back({quote, random_.between(1, 3)});
+    for (auto& line : wanted.lines)  // each line has another seller
+      if (one_in(2))
+        line.seller_terms =
+            seller_terms{.kind = one_in(4) ? seller_kind::private_ : seller_kind::business,
+                         .return_ms = 2 * some_seconds()};
     for (const auto& one : coupons_)
       if (one_in(3)) wanted.coupons.push_back(one);
     const auto how =
@@ -183,6 +189,9 @@ class history_workload final : public client_workload {
       if (labels_)
         cluster_.time().after(random_.exponential(700) * millisecond_ns,
                               [=, this] { play(labels_->rivals_of(placed), [] {}); });
+      for (auto count = placed.withdrawal ? random_.below(3) : 0; count > 0; --count)
+        cluster_.time().after(random_.exponential(1000) * millisecond_ns,
+                              [=, this] { withdraw_from(placed); });
       // Without a webhook, nobody learns what the provider does by itself.
       const bool may_provider_act = how != sandbox_charge::behaviour::lost_webhook;
       for (auto count = random_.below(4); count > 0; --count)
@@ -190,6 +199,33 @@ class history_workload final : public client_workload {
           play(interference_with(placed, may_provider_act), [] {});
         });
     });
+  }
+
+  /// The seller tries to reject the return, which then arrives or is left to its deadline.
+  void withdraw_from(const order::view& o) {
+    if (stopped()) return;
+    order::withdraw wanted{.saved_address = address_};
+    if (one_in(2)) wanted.body.lines = some_piece_of(o);
+    send(step(o.id, o.buyer_id, wanted), [=, this](const client_response& response) {
+      if (!response) return;
+      if (*response) {
+        script steps{step(o.id, o.seller_id, order::reject_return{{"No"}})};
+        if (!one_in(3)) steps.push_back(step(o.id, o.seller_id, order::receive_return{{true}}));
+        return play(steps, [] {});
+      }
+      // The chosen piece may have been refunded or withdrawn from before.
+      if (wanted.body.lines && refused_with(response, code::validation_failed)) return;
+      const auto why = response->problem();
+      send(query_of<order::query>(o.id, o.buyer_id, order::read{}),
+           [=, this](const client_response& read) {
+             if (read && *read)
+               report_withdrawal(
+                   judge_refused_withdrawal(why, *decode_any_format<order::view>((*read)->bytes)));
+           });
+    });
+  }
+  void report_withdrawal(const std::string& violation) {
+    if (!violation.empty()) report_violation("withdrawals", violation);
   }
 
   /// A history that ends early is continued by the deadlines of the order.
@@ -376,6 +412,8 @@ class history_workload final : public client_workload {
       ++ends["orders " + std::string{resalehub::name_of(s.phase)}];
       ends["disputes"] += s.disputes.size();
       ends["returns"] += s.latest_return.has_value();
+      ends["withdrawals"] += s.withdrawals.size();
+      if (!s.deadline && s.phase != order::phase::disputed) report_withdrawal(judge_withdrawals(s));
       if (s.reported.is_chargeback_open || s.reported.is_under_inquiry) return true;
       if (sale.is_undone) return sale.returned + order::withheld_postage(s) == sale.paid.amount;
       return s.phase == order::phase::completed || s.phase == order::phase::closed;

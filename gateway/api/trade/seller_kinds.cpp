@@ -1,0 +1,110 @@
+#include "gateway/api/trade/seller_kinds.hpp"
+
+#include <algorithm>
+
+#include "actors/entity/row_key.hpp"
+#include "actors/market/active_settings.hpp"
+#include "actors/trade/order.hpp"
+#include "gateway/api/trade/order_records.hpp"
+#include "gateway/routing/route_templates.hpp"
+
+namespace resalehub {
+namespace {
+
+struct order_seller {
+  std::optional<seller_kind> kind = {};
+  std::optional<user::business_details> business = {};
+};
+RESALEHUB_DESCRIBE(order_seller, kind, business)
+
+/// Fails with not_found if the caller may not read the order.
+task<result<order_seller>> read_seller_as_sold(const request_context& context, order_id id) {
+  CO_TRY_VOID(require_kept_sales(context));
+  CO_TRY(sold, co_await context.call(id, order::read_sources{}));
+  order_seller found;
+  if (sold.seller_terms) found.kind = sold.seller_terms->kind;
+  if (found.kind != seller_kind::business) co_return found;
+  const std::uint64_t number = sold.seller_terms->declaration;
+  const scan wanted{.index = user::declarations_index(sold.seller),
+                    .from = row_key::ascending(number),
+                    .to = row_key::ascending(number + 1),
+                    .limit = 1,
+                    .slot = sold.seller.slot};
+  CO_TRY(rows, co_await context.read_rows(wanted));
+  if (rows.empty()) co_return found;
+  CO_TRY(business, decode_packed<user::business_details>(rows.front().value));
+  found.business = std::move(business);
+  co_return found;
+}
+
+handler_result read_order_seller(request_context& context) {
+  CO_TRY(id, context.path_id<order_id>());
+  CO_TRY(found, co_await read_seller_as_sold(context, id));
+  co_return json_response(200, std::move(found));
+}
+
+/// The business's own address makes sure that the return has one. It can correct it afterwards.
+handler_result withdraw_from_order(request_context& context, const order::withdrawal_body& body) {
+  CO_TRY(id, context.path_id<order_id>());
+  CO_TRY(seller, co_await read_seller_as_sold(context, id));
+  order::withdraw command{.body = body};
+  if (seller.business) command.saved_address = seller.business->address;
+  co_return co_await context.relay(id, command);
+}
+
+}  // namespace
+
+task<std::optional<problem>> add_seller_terms(const request_context& context,
+                                              std::vector<checkout::wanted_line>& lines,
+                                              std::optional<seller_kind> seen) {
+  const auto duty = context.services().settings()->duties().seller_kinds;
+  if (!duty.on) co_return std::nullopt;
+  std::vector<user_id> sellers;
+  for (const auto& line : lines)
+    if (const auto& id = line.listing.seller_id;
+        !id.is_none() && std::ranges::count(sellers, id) == 0)
+      sellers.push_back(id);
+  if (sellers.empty()) co_return std::nullopt;
+  auto profiles = co_await context.call_each(sellers, user::read_public_profile{});
+  for (auto& profile : profiles) {
+    if (!profile && profile.problem().code != code::not_found) co_return profile.problem();
+    if (!profile || !profile->seller_declaration) continue;
+    const auto& declaration = *profile->seller_declaration;
+    for (auto& line : lines)
+      if (line.listing.seller_id == profile->id)
+        line.seller_terms = seller_terms_for(duty, declaration.declared.kind, declaration.number);
+  }
+  const auto& first = lines.front().seller_terms;
+  if (!seen || (first && first->kind == *seen)) co_return std::nullopt;
+  co_return problem{code::seller_changed, "The seller is not of the kind that you have seen."};
+}
+
+void add_seller_kind_routes(api_resource& orders) {
+  using enum http_method;
+  const auto seller = [](std::string_view pattern) {
+    return route{.at = {get, pattern},
+                 .summary = "Returns what the seller of an order was when it was bought.",
+                 .description =
+                     "`kind` is null if the seller had declared none. `business` is "
+                     "null for a private seller, and once the account is erased.",
+                 .handler = read_order_seller,
+                 .responses = {json_response_spec<order_seller>()},
+                 .example_values = R"({"kind": "business", "email": "shop@example.com"})"};
+  };
+  orders.routes.insert(
+      orders.routes.end(),
+      {route{.at = {post, "/v1/orders/{id}/withdraw"},
+             .summary = "Withdraws from the sale of a business.",
+             .description =
+                 "It needs no reason, and the seller cannot refuse it. Items that are not sent yet "
+                 "are refunded; the others get an approved return once they have arrived. Without "
+                 "`lines`, it concerns all of `withdrawal.left`. You get a receipt by e-mail.",
+             .key = idempotency_key_rule::required,
+             .handler = with_body<withdraw_from_order>,
+             .responses = {json_response_spec<order::view>()},
+             .problems = {code::invalid_transition, code::limit_exceeded},
+             .allows_suspended = true},
+       seller("/v1/orders/{id}/seller"), support_route(seller("/v1/admin/orders/{id}/seller"))});
+}
+
+}  // namespace resalehub

@@ -1,0 +1,74 @@
+#include "gateway/pages/seller_parts.hpp"
+
+#include "gateway/api/shared/message_values.hpp"
+#include "gateway/pages/shop_build.hpp"
+
+namespace resalehub::page_parts {
+namespace {
+
+void add_legal_fact(html& facts, std::string_view name, const std::string& value) {
+  if (!value.empty()) facts.add("<div><dt>{}</dt><dd>{}</dd></div>", name, value);
+}
+
+html legal_facts(std::string_view title, const html& facts) {
+  if (facts.empty()) return {};
+  return make_html(R"(<section class="legal-facts"><h2>{}</h2><dl>{}</dl></section>)", title,
+                   facts);
+}
+
+std::string postal_lines(const user::address& at, const std::string& language) {
+  auto lines = at.name.value + '\n' + at.line1.value + '\n';
+  if (at.line2) lines += at.line2->value + '\n';
+  if (!at.postal_code.value.empty()) lines += at.postal_code.value + ' ';
+  return lines + at.city.value + '\n' + (at.region ? at.region->value + '\n' : "") +
+         country_name(at.country.value, language);
+}
+
+}  // namespace
+
+html seller_note(const page_visit& visit, const user::public_profile& seller, bool has_returns) {
+  const auto& duty = visit.settings.duties().seller_kinds;
+  if (!duty.on) return {};
+  auto& texts = visit.texts;
+  const auto& known = seller.seller_declaration;
+  const std::string kind{known ? name_of(known->declared.kind) : "unknown"};
+  auto rights = texts.text("sellers.rights." + kind);
+  if (known && has_returns) {
+    const auto days = seller_terms_for(duty, known->declared.kind, known->number).return_days;
+    rights += ' ' + texts.text("sellers.returns." + kind, {{"days", days}});
+  }
+  return make_html(R"(<p class="buying-note seller-note">{})"
+                   R"(<span><strong>{}</strong><span class="quiet">{}</span></span></p>)",
+                   shop_icon(kind == "business" ? "home" : "account"),
+                   texts.text("sellers.kinds." + kind), rights);
+}
+
+html business_facts(const page_visit& visit, const user::public_profile& seller) {
+  const auto& known = seller.seller_declaration;
+  if (!visit.settings.duties().seller_kinds.on || !known || !known->declared.business) return {};
+  const auto& business = *known->declared.business;
+  auto& texts = visit.texts;
+  const auto& phone = business.address.phone;
+  html facts;
+  add_legal_fact(facts, texts.text("sellers.address"),
+                 postal_lines(business.address, texts.language()));
+  add_legal_fact(facts, texts.text("sellers.contact"),
+                 business.email.value + (phone ? '\n' + phone->value : ""));
+  if (business.registration)
+    add_legal_fact(facts, texts.text("sellers.registration"), business.registration->value);
+  if (business.vat_number)
+    add_legal_fact(facts, texts.text("sellers.vatNumber"), business.vat_number->value);
+  return legal_facts(texts.text("sellers.business"), facts);
+}
+
+html product_safety(const page_visit& visit, const listing::details& of) {
+  if (!of.product_safety) return {};
+  html facts;
+  listing::for_each_safety_text(
+      *of.product_safety, [&](std::string_view name, const std::string& value) {
+        add_legal_fact(facts, visit.texts.text("sellers.safety." + std::string{name}), value);
+      });
+  return legal_facts(visit.texts.text("sellers.safety.title"), facts);
+}
+
+}  // namespace resalehub::page_parts

@@ -1,0 +1,15 @@
+#pragma once
+/// The parts of a page that say who sells, with the markup of web/src/trade/seller_kind.tsx. Used
+/// on the request's loop.
+
+#include "actors/catalog/listing.hpp"
+#include "gateway/pages/page.hpp"
+
+namespace resalehub::page_parts {
+
+/// These two return nothing unless the market asks for the kinds of sellers.
+html seller_note(const page_visit& visit, const user::public_profile& seller, bool has_returns);
+html business_facts(const page_visit& visit, const user::public_profile& seller);
+html product_safety(const page_visit& visit, const listing::details& of);
+
+}  // namespace resalehub::page_parts
