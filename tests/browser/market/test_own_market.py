@@ -135,6 +135,10 @@ def test_an_owner_opens_a_french_bicycle_market_and_makes_a_first_sale(node, mar
 
     seller = browse(locale="fr-FR")
     seller_mail = Mailbox(market, sign_up(seller, "Serge"))
+    seller.goto("/sell/new")  # the first steps have proposed the duties of the EU
+    seller.get_by_role("radio", name=FRENCH["declaration.kinds.private"]).check()
+    button(seller, FRENCH["actions.save"]).click()
+    expect(field(seller, FRENCH["sell.name"])).to_be_visible()
     bicycles = {"Petit Peugeot": "52", "Bianchi céleste": "54,5", "Grand Lapierre": "58"}
     for title, frame_height in bicycles.items():
         list_bicycle(seller, title, frame_height)

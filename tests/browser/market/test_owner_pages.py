@@ -58,7 +58,7 @@ def test_only_administrators_find_the_pages(browse, market, page):
 
 def test_the_checklist_says_what_to_do_and_follows_it(page):
     page.goto("/owner")
-    expect(page.get_by_text("1 of 6 done")).to_be_visible()
+    expect(page.get_by_text("1 of 7 done")).to_be_visible()
     page.get_by_text("Backups", exact=True).click()
     expect(page.get_by_text("backup.location =")).to_be_visible()
     link(page, "Write the imprint").click()

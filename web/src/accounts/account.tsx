@@ -10,6 +10,7 @@ import { useMe } from '../api/queries';
 import { endSession } from '../api/session';
 import { settingsQuery } from '../api/sign_in';
 import { addressInOneLine } from '../market/address_format';
+import { useStorefront } from '../market/storefront';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
@@ -30,6 +31,7 @@ import { ProfilePicture } from './account_picture';
 export default function Account() {
   const t = useTexts();
   const me = useMe()!;
+  const { duties } = useStorefront();
   return (
     <Page title={t.account.title} width="narrow" ownHeading>
       <header className="person">
@@ -45,6 +47,7 @@ export default function Account() {
         <MenuLink to="/account/security" name={t.security.title} />
         <MenuLink to={`/people/${me.id}`} name={t.account.profile} />
         <MenuLink to="/notifications/settings" name={t.notifications.settings} />
+        {duties.invoices.on && <MenuLink to="/account/invoices" name={t.invoices.title} />}
         <MenuLink to="/cases" name={t.moderation.title} />
         <MenuLink to="/account/privacy" name={t.yourData.title} />
         <MenuLink to="/support" name={t.support.yours} />

@@ -3,9 +3,11 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router-dom';
 
 import { listingsQuery, personQuery, useFirstCursor, useMe } from '../api/queries';
+import { useStorefront } from '../market/storefront';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { BundleLink } from '../trade/bundle_link';
+import { SellerBusiness, SellerNote } from '../trade/seller_kind';
 import { Avatar } from '../ui/avatar';
 import { ListingCard } from '../ui/listing';
 import { BlockButton, ReportButton } from '../ui/moderation';
@@ -20,6 +22,7 @@ export default function Person() {
   const t = useTexts();
   const me = useMe();
   const { id = '' } = useParams();
+  const { duties, has_checkout } = useStorefront();
   const person = useQuery(personQuery(id));
   const listings = useInfiniteQuery(listingsQuery({ seller_id: id }, useFirstCursor()));
   return (
@@ -47,6 +50,12 @@ export default function Person() {
               </div>
               {seller && <Follow seller={id} />}
             </header>
+            {seller && duties.seller_kinds.on && (
+              <div className="seller-kind">
+                <SellerNote seller={id} hasReturns={has_checkout} />
+                <SellerBusiness seller={id} />
+              </div>
+            )}
             <ReviewList id={id} role="seller">
               {t.reviews.asSeller}
               <Rating of={rating} />

@@ -13,9 +13,10 @@ import { pathTo, translate } from '../market/storefront';
 import { formatDate, formatMoney } from '../texts/format';
 import { textOf, useTexts } from '../texts/language';
 import { useAgreedOffer } from '../trade/offer_query';
+import { ProductSafety, SellerBusiness, SellerNote } from '../trade/seller_kind';
 import { Icon } from '../ui/icons';
 import { ListingCard, Price } from '../ui/listing';
-import { ReportButton } from '../ui/moderation';
+import { ModerateLink, ReportButton } from '../ui/moderation';
 import { notify } from '../ui/notices';
 import { Load, Loading, Page, PageHeading } from '../ui/page';
 import { Questions } from './questions';
@@ -79,6 +80,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
         </div>
         <BuyerFee listing={listing} />
         <Availability listing={listing} />
+        <SellerNote seller={listing.seller_id} hasReturns={!listing.classified} />
         {isOwn ? (
           <div className="buttons">
             <Link className="button secondary" to={`/sell/${listing.id}`}>
@@ -86,7 +88,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
               {t.listing.manage}
             </Link>
           </div>
-        ) : listing.classified ? (
+        ) : listing.is_unavailable ? null : listing.classified ? (
           <Contact listing={listing} />
         ) : (
           <Buying listing={listing} />
@@ -123,9 +125,12 @@ function ListingDetails({ listing }: { listing: Listing }) {
           )}
         </dl>
         {listing.description && <p className="description">{listing.description}</p>}
+        <ProductSafety listing={listing} />
+        <SellerBusiness seller={listing.seller_id} />
         {!isOwn && (
           <p>
             <ReportButton target={listing.id} label={t.moderation.reportListing} />
+            <ModerateLink target={listing.id} />
           </p>
         )}
         {!listing.classified && <ListingDelivery listing={listing} />}
@@ -213,6 +218,7 @@ function Availability({ listing }: { listing: Listing }) {
   const isOnSale = status === 'published' && available > 0 && !adState;
   if (useAgreedOffer(listing)) return null; // the piece is reserved for this person
   const text = () => {
+    if (listing.is_unavailable) return t.listing.unavailable;
     if (adState) return t.classified.states[adState];
     if (status !== 'published') return textOf(t.listing.statuses, status);
     return classified ? t.classified.states.available : t.listing.available({ count: available });

@@ -13,6 +13,7 @@ import { BuyAtOnce, type Choices, useChoices } from '../trade/buy_at_once';
 import { conversationAbout, conversationAfterOffer } from '../trade/conversation';
 import { OfferDetails } from '../trade/offer_card';
 import { isAgreed, useOpenOffer } from '../trade/offer_query';
+import { useDeclaration } from '../trade/seller_kind';
 import { useAction } from '../ui/action';
 import { useAfterSignIn } from '../ui/after_sign_in';
 import { Button } from '../ui/button';
@@ -59,11 +60,12 @@ export function Buying({ listing }: { listing: Listing }) {
   const body = { listing_id: listing.id, quantity };
 
   const choices = useChoices(listing, quantity);
+  const seller_kind = useDeclaration(listing.seller_id)?.kind;
 
   /** Returns the id of the new checkout. */
   async function start(paid?: Choices): Promise<string> {
     const complete = paid && { payment_method: paid.method, expected_total: paid.total };
-    const wanted = { ...body, buyer_price: listing.buyer_price, address: paid?.address, complete };
+    const wanted = { ...body, buyer_price: listing.buyer_price, seller_kind, address: paid?.address, complete };
     try {
       return (await bodyOf(api.POST('/v1/checkouts', { params: { header: keyed }, body: wanted }))).id;
     } catch (error) {
@@ -78,6 +80,7 @@ export function Buying({ listing }: { listing: Listing }) {
       // A change of fees, postage or discounts sends no live message, so the page may still show the old price.
       if (error.code === 'price_changed')
         await Promise.all([reload('listing', listing.id), reload('listing delivery'), reload('bundle discounts')]);
+      if (error.code === 'seller_changed') await reload('person', listing.seller_id);
       throw error;
     }
   }

@@ -26,6 +26,7 @@ import { deliveryDetails, DeliveryFields, initialDelivery } from './listing_form
 import { CategoryFields, useCategoryFields } from './listing_form_fields';
 import { PlaceFields, useListingPlace } from './listing_form_place';
 import { SoldPrices } from './listing_form_prices';
+import { safetyDetails, SafetyFields } from './listing_form_safety';
 
 const imagesMax = 12;
 
@@ -110,6 +111,7 @@ export function ListingForm({ listing, submit, onSubmit, actions, children }: Li
       images,
       language: (choices.language || undefined) as Listing['language'],
       location: place.location,
+      product_safety: safetyDetails(values),
       ...(!isAd && { ...deliveryDetails(choices.delivery, item), allow_offers: choices.offers === 'yes' }),
     };
     return onSubmit(details, values).catch(reloadSettingsAfter);
@@ -210,6 +212,7 @@ export function ListingForm({ listing, submit, onSubmit, actions, children }: Li
           </RadioGroup>
         </>
       )}
+      <SafetyFields listing={listing} />
       {uploads.list.length === 0 && (
         <div className="form-note warning">
           <Icon name="camera" />

@@ -32,7 +32,7 @@ export function Questions({ listing, isOwn }: { listing: Listing; isOwn: boolean
   return (
     <section className="questions" aria-labelledby="questions">
       <h2 id="questions">{t.questions.title}</h2>
-      {!isOwn && (
+      {!isOwn && !listing.is_unavailable && (
         <Form
           draft={`question ${listing.id}`}
           needsAccount

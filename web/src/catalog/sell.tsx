@@ -1,12 +1,17 @@
 /** One's own listings, in all states. */
+import './listing_form.css';
+
 import { useQuery } from '@tanstack/react-query';
 import { Link, useSearchParams } from 'react-router-dom';
 
+import { OwnTaxRequest } from '../accounting/tax_record';
 import { api, bodyOf } from '../api/client';
 import { useMe, vacationQuery } from '../api/queries';
 import type { Listing, ListingPage } from '../api/types';
+import { useStorefront } from '../market/storefront';
 import { textOf, useTexts } from '../texts/language';
 import { useHasOrders } from '../trade/has_orders';
+import { useDeclaration } from '../trade/seller_kind';
 import { Icon } from '../ui/icons';
 import { Picture, Price } from '../ui/listing';
 import { MenuLink } from '../ui/menu_link';
@@ -20,6 +25,8 @@ export default function Sell() {
   const t = useTexts();
   const isSeller = !!useMe()?.capabilities.includes('seller');
   const hasOrders = useHasOrders();
+  const declared = useDeclaration(useMe()?.id);
+  const { duties } = useStorefront();
   const isAway = useQuery({ ...vacationQuery, enabled: isSeller }).data?.status === 'away';
   const [address] = useSearchParams();
   const status = statuses.find((one) => one === address.get('status')) ?? '';
@@ -32,6 +39,15 @@ export default function Sell() {
   );
   return (
     <Page title={t.sell.title} width="medium">
+      {isSeller && declared === null && (
+        <div className="form-note warning kind-request">
+          <p>{t.sellers.request}</p>
+          <Link className="button secondary" to="/sell/kind">
+            {t.sellers.answer}
+          </Link>
+        </div>
+      )}
+      <OwnTaxRequest />
       <div className="toolbar">
         <Link className="button primary" to="/sell/new">
           <Icon name="sell" />
@@ -42,6 +58,8 @@ export default function Sell() {
         {hasOrders && <MenuLink to="/sell/payouts" name={t.payouts.title} />}
         {isSeller && (
           <>
+            {declared && <MenuLink to="/sell/kind" name={t.sellers.question} />}
+            {duties.seller_report.on && <MenuLink to="/sell/tax" name={t.taxRequest.menu} />}
             <MenuLink to="/sell/campaigns" name={t.ads.title} />
             <MenuLink to="/sell/import" name={t.imports.title} />
             {hasOrders && <MenuLink to="/sell/coupons" name={t.coupons.title} />}

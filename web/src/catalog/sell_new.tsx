@@ -1,9 +1,10 @@
 /** A new listing. The first one also opens the seller account. */
-import { useNavigate } from 'react-router-dom';
+import { Navigate, useNavigate } from 'react-router-dom';
 
 import { api, bodyOf, keyed } from '../api/client';
 import { queryClient, useMe } from '../api/queries';
 import { useTexts } from '../texts/language';
+import { useDeclaration } from '../trade/seller_kind';
 import { Button } from '../ui/button';
 import { WholeNumberField } from '../ui/forms/whole_number_field';
 import { ListingForm } from './listing_form';
@@ -14,6 +15,7 @@ export default function SellNew() {
   const t = useTexts();
   const me = useMe();
   const navigate = useNavigate();
+  if (useDeclaration(me?.id) === null) return <Navigate to="/sell/kind?then=new" replace />;
   return (
     <Page title={t.sell.new} width="narrow">
       <ListingForm

@@ -8,11 +8,13 @@ import type { Listing } from '../api/types';
 import { deliveryQuery } from '../catalog/listing_delivery';
 import { offeredCountries } from '../market/countries';
 import { addressesQuery } from '../market/home_country';
+import { storefront } from '../market/storefront';
 import { formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
 import { discountsQuery, percentFor, percentOf } from './bundle_link';
 import { lastMethod } from './last_method';
+import { useDeclaration } from './seller_kind';
 
 export type Choices = NonNullable<ReturnType<typeof useChoices>>;
 
@@ -29,6 +31,8 @@ export function useChoices(listing: Listing, quantity: number) {
     enabled: isPossible && !!addresses,
     placeholderData: keepPreviousData,
   });
+  // The buyer must have seen who sells.
+  if (useDeclaration(listing.seller_id) === undefined && storefront().duties.seller_kinds.on) return undefined;
   if (!isPossible || !addresses || !ways || !tiers || (!ways.is_arranged && ways.options.length !== 1))
     return undefined;
   const [shipping] = ways.options;

@@ -16,6 +16,7 @@ import { Load, Message, Page } from '../ui/page';
 import { ProblemNote, saleRefusalText } from '../ui/problem';
 import { Stepper } from '../ui/forms/stepper';
 import { NextDiscount, SellerDelivery, useCartDelivery } from './cart_delivery';
+import { SellerNote } from './seller_kind';
 import { Totals } from './totals';
 
 export default function CartPage() {
@@ -76,6 +77,7 @@ function FilledCart({ cart }: { cart: Cart }) {
               <h2>
                 <Link to={`/people/${id}`}>{name}</Link>
               </h2>
+              <SellerNote seller={id} />
               <ul className="lines">
                 {lines.map((line) => (
                   <Line key={line.id} cart={cart} line={line} />

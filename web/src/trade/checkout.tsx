@@ -25,6 +25,7 @@ import { ProblemNote, problemText } from '../ui/problem';
 import { type PaymentEntry, PaymentForm, stripeKey } from './checkout_card';
 import { SecondStep } from './checkout_second_step';
 import { keepMethod, methods } from './last_method';
+import { CheckoutSellers } from './seller_kind';
 import { Totals } from './totals';
 import { Shipping, shippingMutation } from './checkout_shipping';
 import { PushSwitch } from '../ui/push';
@@ -264,6 +265,7 @@ function Payment({ checkout, isPending: isPaying, error, onPay }: PaymentProps) 
           {(declined || (error instanceof Problem && error.status === 402)) && <p>{t.checkout.stillReserved}</p>}
         </ProblemNote>
       )}
+      <CheckoutSellers checkout={checkout} />
       <Button kind="primary" isDisabled={!isReady || (needsForm && !entry)} isPending={isPending} onPress={pay}>
         {isPending
           ? t.checkout.paying

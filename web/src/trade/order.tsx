@@ -17,6 +17,8 @@ import { historyQuery, historyText } from './order_history';
 import { OrderLines } from './order_items';
 import { ReturnNote } from './order_return';
 import { isReturnOpen, OrderSteps } from './order_steps';
+import { Withdrawal } from './order_withdrawal';
+import { OrderSeller } from './seller_kind';
 
 export default function OrderPage() {
   const t = useTexts();
@@ -48,8 +50,10 @@ function OrderDetails({ order }: { order: Order }) {
     <div className="two-columns">
       <div className="case">
         <OrderSteps order={order} role={isSeller ? 'seller' : 'buyer'} />
+        <Withdrawal order={order} />
         <OrderLines order={order} isSeller={isSeller} />
         {!isReturnOpen(order) && <ReturnNote order={order} />}
+        {!isSeller && <OrderSeller order={order} />}
         <OrderReviews order={order} other={other.display_name} />
         <History id={order.id} />
       </div>

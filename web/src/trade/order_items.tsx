@@ -3,7 +3,7 @@ import './order.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link, useLocation } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
 import type { Order } from '../api/types';
@@ -19,12 +19,17 @@ import { PrivatePhotos } from './order_photos';
 
 /** The items never change, so their key does not start with `orders`. */
 function useSoldItem(id: string, lineId: string) {
+  const base = useLocation().pathname.startsWith('/staff/') ? '/v1/admin/orders' : '/v1/orders';
   const { data, isError } = useQuery({
-    queryKey: ['sold items', id],
-    queryFn: () => bodyOf(api.GET('/v1/orders/{id}/items', { params: { path: { id } } })),
+    queryKey: ['sold items', id, base],
+    queryFn: () => bodyOf(api.GET(`${base}/{id}/items`, { params: { path: { id } } })),
     staleTime: Infinity,
   });
-  return { item: data?.data.find((one) => one.line_id === lineId), isError };
+  const item = data?.data.find((one) => one.line_id === lineId);
+  return {
+    item: item && { ...item, pictures: item.pictures.map((path) => path.replace('/v1/orders', base)) },
+    isError,
+  };
 }
 
 export function SoldPicture({ order, line }: { order: Order; line: Order['lines'][number] }) {

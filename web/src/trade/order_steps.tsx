@@ -31,6 +31,8 @@ function situationOf(order: Order, role: Role): string {
   if (fulfilment.is_arranged && isUnsent(order)) return 'arranged';
   if (labels && isUnsent(order) && role === 'seller') return 'label';
   if (status === 'returning' && !order.return?.address) return isPickup(order) ? 'returnInPerson' : 'noReturnAddress';
+  if (order.withdrawal && status === 'return_requested' && role === 'seller') return 'mustTakeBack';
+  if (order.withdrawal && status === 'received') return 'withdrawable';
   const isHeld = order.holds_until_completed && (status === 'shipped' || status === 'received');
   return isHeld && role === 'seller' ? 'held' : status;
 }
@@ -185,7 +187,7 @@ function useSteps(t: Texts, order: Order, returnAddress: ReturnType<typeof useRe
       isPrimary: true,
       fields: (
         <>
-          <PieceFields pieces={returned} label={t.orders.whichToTakeBack} />
+          {!order.withdrawal && <PieceFields pieces={returned} label={t.orders.whichToTakeBack} />}
           {!isPickup(order) && (
             <>
               {returnAddress.field}
@@ -198,7 +200,7 @@ function useSteps(t: Texts, order: Order, returnAddress: ReturnType<typeof useRe
         api.POST('/v1/orders/{id}/approve-return', {
           params,
           body: {
-            lines: chosenPart(returned, values),
+            lines: order.withdrawal ? null : chosenPart(returned, values),
             address: isPickup(order) ? null : returnAddress.read(),
             postage_paid_by: payer === 'seller' ? 'seller' : 'buyer',
           },

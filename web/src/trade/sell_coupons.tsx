@@ -6,7 +6,7 @@ import { reloadAccountData } from '../api/queries';
 import type { Coupon, CouponPage } from '../api/types';
 import { useStorefront } from '../market/storefront';
 import { endOfDay, formatDate, formatMoney, parseDecimal } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { type Texts, useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Field, Form } from '../ui/forms/form';
@@ -40,33 +40,39 @@ export default function SellCoupons() {
       <More query={query} />
       <section aria-labelledby="new-coupon">
         <h2 id="new-coupon">{t.coupons.new}</h2>
-        <CouponForm currency={currency} />
+        <CouponForm currency={currency} path="/v1/me/seller/coupons" onCreated={() => reloadAccountData('coupons')} />
       </section>
     </Page>
   );
 }
 
+export function couponTerms(t: Texts, { amount_off, percent_off, minimum_spend, expires_at }: Coupon) {
+  const facts = [
+    t.coupons.off({ amount: amount_off ? formatMoney(amount_off) : `${percent_off} %` }),
+    minimum_spend && t.coupons.from({ amount: formatMoney(minimum_spend) }),
+    expires_at && t.coupons.until({ day: formatDate(expires_at) }),
+  ];
+  return facts.filter(Boolean).join(' · ');
+}
+
+export const couponUses = (t: Texts, { used, uses_max }: Coupon) =>
+  uses_max ? t.coupons.usedOf({ count: used, max: uses_max }) : t.coupons.used({ count: used });
+
 function CouponRow({ coupon }: { coupon: Coupon }) {
   const t = useTexts();
-  const { code, amount_off, minimum_spend, expires_at } = coupon;
+  const { code } = coupon;
   const disable = useAction(async () => {
     await bodyOf(api.DELETE('/v1/me/seller/coupons/{code}', { params: { path: { code } } }));
     reloadAccountData('coupons');
   });
-  const facts = [
-    t.coupons.off({ amount: amount_off ? formatMoney(amount_off) : `${coupon.percent_off} %` }),
-    minimum_spend && t.coupons.from({ amount: formatMoney(minimum_spend) }),
-    expires_at && t.coupons.until({ day: formatDate(expires_at) }),
-    coupon.uses_max
-      ? t.coupons.usedOf({ count: coupon.used, max: coupon.uses_max })
-      : t.coupons.used({ count: coupon.used }),
-  ];
   return (
     <li>
       <div className="row">
         <span className="row-text">
           <strong>{code}</strong>
-          <span className="quiet">{facts.filter(Boolean).join(' · ')}</span>
+          <span className="quiet">
+            {couponTerms(t, coupon)} · {couponUses(t, coupon)}
+          </span>
         </span>
         {coupon.status === 'active' ? (
           <Button kind="plain" onPress={() => disable.run()} isPending={disable.isPending}>
@@ -81,7 +87,13 @@ function CouponRow({ coupon }: { coupon: Coupon }) {
   );
 }
 
-function CouponForm({ currency }: { currency: string }) {
+interface CouponFormProps {
+  currency: string;
+  path: '/v1/me/seller/coupons' | '/v1/admin/coupons';
+  onCreated: () => void;
+}
+
+export function CouponForm({ currency, path, onCreated }: CouponFormProps) {
   const t = useTexts();
   async function create(values: Record<string, string>) {
     const count = (field: string) => (values[field] ? Number(values[field]) : undefined);
@@ -95,11 +107,11 @@ function CouponForm({ currency }: { currency: string }) {
       uses_per_person_max: count('uses_per_person_max'),
       expires_at: endOfDay(values.expires_at),
     };
-    await bodyOf(api.POST('/v1/me/seller/coupons', { body })).catch((error: Problem) => {
+    await bodyOf(api.POST(path, { body })).catch((error: Problem) => {
       for (const one of error.errors) if (one.pointer.includes('_off')) one.pointer = '/discount';
       throw error.code === 'already_exists' ? new Problem(409, 'coupon_taken') : error;
     });
-    reloadAccountData('coupons');
+    onCreated();
     notify(t.sell.saved);
   }
   return (

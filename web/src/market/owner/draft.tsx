@@ -17,7 +17,12 @@ export interface SettingProblem {
 /** Our own words for the common mistakes. The API's English details serve for the others. */
 export function explain(t: OwnerTexts, document: Settings, { pointer, detail }: FieldProblem): SettingProblem {
   const value = valueAt(document, pointer);
-  if (value === '' || (isSame(value, {}) && !Array.isArray(value))) return { pointer, text: t.owner.problems.empty };
+  if (
+    value === '' ||
+    (value === null && pointer.startsWith('/duties/')) ||
+    (isSame(value, {}) && !Array.isArray(value))
+  )
+    return { pointer, text: t.owner.problems.empty };
   if (pointer === '/colour') return { pointer, text: t.owner.problems.colour };
   if (/^\/footer_links\/\d+\/link$/.test(pointer)) return { pointer, text: t.owner.problems.link };
   return { pointer, text: detail.charAt(0).toUpperCase() + detail.slice(1) };

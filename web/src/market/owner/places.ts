@@ -16,6 +16,7 @@ export const ownerPages = [
   { name: 'delivery', path: '/owner/delivery', members: ['delivery'] },
   { name: 'languages', path: '/owner/languages', members: ['languages'] },
   { name: 'regions', path: '/owner/regions', members: ['time_zone', 'countries', 'currency', 'currencies'] },
+  { name: 'duties', path: '/owner/duties', members: ['duties'] },
   { name: 'search', path: '/owner/search', members: ['synonyms'] },
   { name: 'places', path: '/owner/places', members: [] },
   { name: 'history', path: '/owner/history', members: [] },

@@ -8,10 +8,9 @@ import { allCurrencies } from '../currencies';
 import { CodeList } from './code_list';
 import { currencyChoices } from './currency_choices';
 import { useDraft } from './draft';
+import { europeanUnion } from './duties/preset';
 import { ChoiceSetting } from './fields';
 import { OwnerPage, Panel } from './owner_page';
-
-const europeanUnion = 'AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV MT NL PL PT RO SE SI SK'.split(' ');
 
 export default function Regions() {
   const t = useOwnerTexts().editors.regions;

@@ -9,6 +9,7 @@ import { Load, Loading } from '../../../ui/page';
 import { pictureUrl } from '../../storefront';
 import { isColour } from '../colour_field';
 import { childOf, isContainer, stepsOf, valueAt } from '../document';
+import { dutiesOf } from '../duties/preset';
 import { describePlace, nameOfEntry } from '../places';
 import type { FeeRule, Settings } from '../settings';
 import { type Difference, differences } from './differences';
@@ -28,7 +29,7 @@ export function Changes({ revision }: { revision: number }) {
   return (
     <Load query={query} ghost={<Loading count={1} />}>
       {([earlier, later]) => {
-        const all = differences(earlier, later);
+        const all = differences({ ...earlier, duties: dutiesOf(earlier) }, { ...later, duties: dutiesOf(later) });
         return (
           <ul className="changes">
             {all.slice(0, shownMax).map((difference, index) => (
@@ -60,7 +61,7 @@ function Change({ pointer, before, after, earlier }: Difference & { earlier: Set
   function show(value: unknown) {
     const text = String(value);
     if (['logo', 'icon', 'picture'].includes(member)) return <img src={pictureUrl(text)} alt={t.owner.parts.picture} />;
-    if (member === 'percent_bp') return formatPercent(Number(value));
+    if (member.endsWith('_bp')) return formatPercent(Number(value));
     if (['fixed', 'floor', 'cap', 'amount'].includes(member))
       return formatMoney({ amount: Number(value), currency: String(currency) });
     if (typeof value === 'boolean' || ['kind', 'payer', 'way_to_sell'].includes(member)) return describeValue(t, text);
@@ -87,6 +88,7 @@ const describeValue = (t: OwnerTexts, value: string) =>
 function describeEntry(t: OwnerTexts, entry: object, list: string): string {
   if (Array.isArray(entry)) return entry.join(', ');
   if (list.endsWith('/prices')) return formatMoney(childOf(entry, 'price') as Money);
+  if (list.endsWith('/limits')) return formatMoney(entry as Money);
   if (list !== '/fees') return nameOfEntry(entry) || describeValue(t, String(childOf(entry, 'kind')));
   const { payer, percent_bp } = entry as FeeRule;
   return `${describeValue(t, payer)}, ${formatPercent(percent_bp)}`;

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react';
 import { builtInLanguages } from '../../../texts/built_in';
 import { parseMoney } from '../../../texts/format';
 import { allCountries } from '../../countries';
+import { europeanUnion, withEuDuties } from '../duties/preset';
 import type { Category, FeeRule, Settings } from '../settings';
 import { proposalsFor } from './proposals';
 
@@ -16,6 +17,8 @@ export interface Answers {
   language: string;
   /** Also offer the language in which the owner reads these pages. */
   keepsOwnLanguage: boolean;
+  /** Applies only in a country of the EU. */
+  hasEuDuties: boolean;
   currency: string;
   timeZone: string;
   /** `none` is a market of classified ads. */
@@ -36,7 +39,16 @@ function firstAnswers({ colour }: Settings): Answers {
   const region = new Intl.Locale(navigator.language).maximize().region ?? '';
   const proposals = proposalsFor(allCountries.includes(region) ? region : 'US');
   const fees = { payer: 'seller', percent: '10', fixed: '' } as const;
-  return { name: '', logo: null, colour, preset: 'general', keepsOwnLanguage: true, ...proposals, ...fees };
+  return {
+    name: '',
+    logo: null,
+    colour,
+    preset: 'general',
+    keepsOwnLanguage: true,
+    hasEuDuties: true,
+    ...proposals,
+    ...fees,
+  };
 }
 
 /** The answers are kept in the session storage, so that they outlast a reload. */
@@ -84,5 +96,6 @@ export function settingsFrom(answers: Answers, defaults: Settings, preset: Categ
     currencies: [answers.currency],
     categories: answers.payer === 'none' ? preset.map((one) => ({ ...one, way_to_sell: 'contact' })) : preset,
     fees: feesOf(answers),
+    duties: answers.hasEuDuties && europeanUnion.includes(answers.country) ? withEuDuties(defaults, false) : null,
   };
 }

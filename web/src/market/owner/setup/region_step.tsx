@@ -5,6 +5,7 @@ import { timeZones } from '../../../texts/time_zones';
 import { Checkbox } from '../../../ui/forms/checkbox';
 import { allCountries, countryChoices } from '../../countries';
 import { allCurrencies } from '../../currencies';
+import { europeanUnion } from '../duties/preset';
 import { ChoiceSetting } from '../fields';
 import type { StepProps } from './answers';
 import { proposalsFor } from './proposals';
@@ -55,6 +56,11 @@ export function RegionStep({ answers, answer }: StepProps) {
           onChange={(timeZone) => answer({ timeZone })}
         />
       </div>
+      {europeanUnion.includes(answers.country) && (
+        <Checkbox checked={answers.hasEuDuties} onChange={({ target }) => answer({ hasEuDuties: target.checked })}>
+          {t.setup.euDuties}
+        </Checkbox>
+      )}
     </>
   );
 }
