@@ -417,6 +417,8 @@ def stock(shop: Shop, admin: str | None, clock: ShiftedClock | None = None) -> N
             shop.verify_email(admin, name)
         shop.request_refund("mara")
         shop.fill_desks()
+        shop.post("admin", "/v1/admin/coupons", {"code": "WELCOME10", "percent_off": 10},
+                  statuses=DONE)
     if shop.has_duties:
         for name in "aino", "bao", "greta":
             demo_duties.give_tax_data(shop, name, people["people"][name])
