@@ -21,6 +21,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::scheduled, action<started>, role::system, phase::erasing},
     {phase::erasing, action<finished>, role::system, phase::erased},
     {phase::erased, action<erase_now>, role::staff, phase::erasing},
+    {phase::erased, action<started>, role::system, phase::erasing},
 });
 
 constexpr std::uint32_t clean_rounds_needed = 2;
@@ -53,11 +54,14 @@ decision<event> start_erasure(milliseconds quiet_ms, const context& ctx) {
 
 /// The first round never counts as clean: requests of the person may still be running. The pauses
 /// grow to about four hours, because open money can keep a deletion waiting for weeks.
-decision<event> end_round(const state& s, bool has_found_work, const context& ctx) {
-  const bool is_clean = !has_found_work && s.rounds > 0;
+decision<event> end_round(const state& s, const erasure::step& last, const context& ctx) {
+  const bool is_clean = !last.has_found_work && s.rounds > 0;
   milliseconds pause{is_clean ? 0 : std::int64_t{100} << std::min(s.rounds, 17u)};
   if (s.rounds == 0) pause = s.quiet_ms;
-  return {.events = {round_ended{is_clean}}, .effects = {proceed_at(ctx.now + pause)}};
+  decision<event> d{.events = {round_ended{is_clean}}, .effects = {proceed_at(ctx.now + pause)}};
+  if (is_clean && last.kept_until && last.kept_until != s.kept_until)
+    d.events.emplace_back(data_kept{*last.kept_until});
+  return d;
 }
 
 result<decision<event>> handle(const state& s, const request& c, const context& ctx) {
@@ -86,14 +90,21 @@ result<decision<event>> handle(const state& s, const erase_now& c, const context
   return s.phase == phase::erasing ? decision<event>{} : start_erasure(c.quiet_ms, ctx);
 }
 
-result<decision<event>> handle(const state& s, const proceed&, const context&) {
+result<decision<event>> handle(const state& s, const erase_again&, const context& ctx) {
+  if (s.phase != phase::erasing && s.phase != phase::erased) return decision<event>{};
+  return start_erasure(s.quiet_ms, ctx);
+}
+
+result<decision<event>> handle(const state& s, const proceed&, const context& ctx) {
   using enum erasure::stage;
+  if (s.phase == phase::erased && s.kept_until) return start_erasure(s.quiet_ms, ctx);
   if (s.phase == phase::scheduled)
     return run_step(s, {.person = s.person, .stage = find_open_money, .slot = s.person.slot});
   if (s.phase != phase::erasing) return decision<event>{};
   return run_step(s,
                   {.person = s.person,
-                   .stage = s.clean_rounds < clean_rounds_needed ? find_holder : redact_responses});
+                   .stage = s.clean_rounds < clean_rounds_needed ? find_holder : redact_responses,
+                   .started_at = ctx.now});
 }
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
@@ -108,8 +119,10 @@ result<decision<event>> handle(const state& s, const receive_answer& c, const co
     return decision<event>{.events = {postponed{due}}, .effects = {proceed_at(due)}};
   }
   if (s.phase != phase::erasing) return decision<event>{};
-  if (s.clean_rounds < clean_rounds_needed) return end_round(s, next.has_found_work, ctx);
-  return decision<event>{.events = {finished{}}};
+  if (s.clean_rounds < clean_rounds_needed) return end_round(s, next, ctx);
+  decision<event> d{.events = {finished{}}};
+  if (s.kept_until) d.effects = {proceed_at(*s.kept_until)};
+  return d;
 }
 
 // -- apply ----------------------------------------------------------------------------------------
@@ -137,11 +150,13 @@ void apply_event(state& s, const round_ended& e) {
   ++s.rounds;
   s.clean_rounds = e.is_clean ? s.clean_rounds + 1 : 0;
 }
+void apply_event(state& s, const data_kept& e) { s.kept_until = e.until; }
 void apply_event(state& s, const finished&) { s.phase = phase::erased; }
 
 }  // namespace
 
 RESALEHUB_SENDERS(sent<request, cancel>{sent_by::person}, sent<erase_now>{sent_by::operator_},
+                  sent<erase_again>{sent_by::any_entity},
                   sent<proceed, receive_answer>{sent_by::self})
 
 RESALEHUB_DECIDE_BY_HANDLE()
@@ -156,7 +171,8 @@ view view_of(const state& s, const entity_id& viewer) {
           .status = s.phase,
           .due_at = s.due_at,
           .version = s.version,
-          .allowed_actions = table.allowed_actions(s.phase, is_owner ? role::owner : role::staff)};
+          .allowed_actions = table.allowed_actions(s.phase, is_owner ? role::owner : role::staff),
+          .kept_until = s.kept_until};
 }
 
 result<reply_value> ask(const state& s, const query&, const context& ctx) {

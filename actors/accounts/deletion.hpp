@@ -5,7 +5,8 @@
 ///
 /// A delivery can copy personal data to an entity that a round has already passed. So the rounds
 /// repeat until two in a row find nothing: the first shows that no delivery is left, the second
-/// that none has arrived behind the first.
+/// that none has arrived behind the first. An entity whose data the law requires is left out, and
+/// the whole erasure is repeated when that period ends.
 
 #include "actors/entity/entity.hpp"
 
@@ -33,8 +34,11 @@ struct state {
   std::uint32_t rounds = 0;
   std::uint32_t clean_rounds = 0;  ///< the latest rounds that have found nothing
   std::uint64_t version = 0;
+  std::optional<instant> kept_until = {};  ///< when the erasure is repeated
+  static constexpr std::string_view packed_only_if_set[] = {"kept_until"};
 };
-RESALEHUB_DESCRIBE(state, person, phase, due_at, quiet_ms, rounds, clean_rounds, version)
+RESALEHUB_DESCRIBE(state, person, phase, due_at, quiet_ms, rounds, clean_rounds, version,
+                   kept_until)
 
 // -- commands: people get the view ----------------------------------------------------------------
 
@@ -47,7 +51,8 @@ struct cancel {};  ///< Sent by the user.
 struct erase_now {
   milliseconds quiet_ms;
 };
-struct proceed {};  ///< Sent by the timer.
+struct proceed {};      ///< Sent by the timer.
+struct erase_again {};  ///< See `repeat_erasure`.
 RESALEHUB_DESCRIBE(request, grace_ms, quiet_ms)
 RESALEHUB_DESCRIBE(erase_now, quiet_ms)
 
@@ -76,7 +81,12 @@ struct round_ended {
 struct finished {
   static constexpr std::string_view audit_action = "deletion.finished";
 };
-using event = std::variant<requested, cancelled, postponed, started, round_ended, finished>;
+struct data_kept {
+  instant until;
+};
+using event =
+    std::variant<requested, cancelled, postponed, started, round_ended, finished, data_kept>;
+RESALEHUB_DESCRIBE(data_kept, until)
 RESALEHUB_DESCRIBE(requested, person, due_at, quiet_ms)
 RESALEHUB_DESCRIBE(postponed, due_at)
 RESALEHUB_DESCRIBE(started, person, at, quiet_ms)
@@ -98,12 +108,19 @@ struct view {
   std::optional<instant> due_at;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
+  std::optional<instant> kept_until = {};
 };
-RESALEHUB_DESCRIBE(view, user_id, status, due_at, version, allowed_actions)
+RESALEHUB_DESCRIBE(view, user_id, status, due_at, version, allowed_actions, kept_until)
 
-RESALEHUB_PROTOCOL(
-    deletion_id, view,
-    command_list<client_reply<view, request, cancel, erase_now>, no_reply<proceed, receive_answer>>,
-    query_list<client_reply<view, read>>)
+RESALEHUB_PROTOCOL(deletion_id, view,
+                   command_list<client_reply<view, request, cancel, erase_now>,
+                                no_reply<proceed, receive_answer, erase_again>>,
+                   query_list<client_reply<view, read>>)
+
+/// An entity sends this if its `kept_until` has become earlier, or if it has got personal data
+/// after `erase_person`. It has no effect before the erasure has started. Needs `has_tax_records`.
+inline send repeat_erasure(const user_id& person) {
+  return send_to<command>(derive_id(person), erase_again{});
+}
 
 }  // namespace resalehub::deletion

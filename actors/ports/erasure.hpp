@@ -39,9 +39,12 @@ struct step {
   /// The partitions that may have had the person's slot, and how many of them are finished.
   std::vector<std::uint16_t> earlier_feeds = {};
   std::uint32_t redacted_feeds = 0;
+  instant started_at = {};  ///< of the round
+  /// The earliest time at which the law no longer requires the data of a holder that was left out.
+  std::optional<instant> kept_until = {};
 };
 RESALEHUB_DESCRIBE(step, person, stage, slot, holder, from, has_found_work, slots_version,
-                   earlier_feeds, redacted_feeds)
+                   earlier_feeds, redacted_feeds, started_at, kept_until)
 
 /// Each partition has one row in this index. Its value changes whenever an erasure is complete.
 inline constexpr std::string_view marker_index = "erasure_marker";

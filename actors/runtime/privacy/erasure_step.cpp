@@ -101,6 +101,11 @@ class step_runner {
     // A delivery may carry personal data to another entity, where the next round finds it.
     step_.has_found_work |= must_wait || has_outbox_rows(store_, partition_, holder->id);
     if (must_wait) return leave_holder();
+    if (const auto until = holder->data->end_of_retention();
+        is_first_step && until > step_.started_at) {
+      step_.kept_until = std::min(until, step_.kept_until.value_or(until));
+      return leave_holder();
+    }
     if (is_first_step) {
       rewrite_timers(*holder);
       rewrite_state(*holder);

@@ -70,7 +70,7 @@ class export_archive final : public body_stream {
         added = co_await add_picture();
       } else {
         zip_.finish();
-        has_ended_ = true;
+        has_ended_ = is_complete_ = true;
       }
       if (!added) {
         log_event(log_level::error, "export_failed", {{"why", added.problem().detail}});
@@ -81,6 +81,7 @@ class export_archive final : public body_stream {
     co_return part;
   }
   void end() override { has_ended_ = true; }
+  bool is_cut_short() const override { return !is_complete_; }
 
  private:
   task<result<done>> add_page() {
@@ -149,6 +150,7 @@ class export_archive final : public body_stream {
   std::deque<picture_id> pictures_;  ///< their files follow the last partition
   zip_writer zip_;
   bool has_ended_ = false;
+  bool is_complete_ = false;
 };
 
 }  // namespace

@@ -51,11 +51,27 @@ TEST_CASE("an erasure ends after two clean rounds in a row after the quiet time"
   g.when(self, last_step(g.state(), false)).then(finished{});
 }
 
+TEST_CASE("an erasure is repeated when the law no longer requires what it has left", "[erasure]") {
+  const auto later = noon + std::chrono::days{2000};
+  given_deletion g{self};
+  g.when(nth<balance_id>(1), erase_again{}).then();
+  g.after(operator_caller, erase_now{quiet});
+  for (int round = 0; round < 3; ++round) {
+    const erasure::step kept{.person = ann, .stage = erasure::stage::ended, .kept_until = later};
+    g.after(self, receive_answer{.tag = std::to_string(g.state().version), .value = packed(kept)});
+  }
+  const auto end = last_step(g.state(), false);
+  CHECK(g.when(self, end).then(finished{}).effects<set_timer>().at(0).at == later);
+  g.after(self, end).at(later);
+  CHECK_FALSE(g.when(self, proceed{}).then_a<started>().state().kept_until);
+}
+
 TEST_CASE("a deletion takes every transition of its table and no other", "[erasure]") {
   const auto commands = [](const state& s) -> std::vector<tried_command<command>> {
     return {{role::owner, ann, request{grace, quiet}},
             {role::owner, ann, cancel{}},
             {role::staff, operator_caller, erase_now{quiet}},
+            {role::saga, nth<balance_id>(1), erase_again{}},
             {role::system, self, last_step(s, false)},
             {role::system, self, last_step(s, true)}};
   };
@@ -65,8 +81,9 @@ TEST_CASE("a deletion takes every transition of its table and no other", "[erasu
 }
 
 TEST_CASE("golden bytes of deletion events decode", "[erasure]") {
-  check_golden<event>("deletion", {requested{ann, noon, quiet}, cancelled{}, postponed{noon},
-                                   started{ann, noon, quiet}, round_ended{true}, finished{}});
+  check_golden<event>("deletion",
+                      {requested{ann, noon, quiet}, cancelled{}, postponed{noon},
+                       started{ann, noon, quiet}, round_ended{true}, finished{}, data_kept{noon}});
 }
 
 }  // namespace resalehub::deletion
