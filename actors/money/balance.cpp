@@ -6,6 +6,8 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/active_settings.hpp"
+#include "actors/market/seller_report_commands.hpp"
 #include "actors/money/ledger.hpp"
 #include "actors/money/payout.hpp"
 #include "base/bug.hpp"
@@ -90,6 +92,9 @@ void apply_event(state& s, const leftovers_added& e) {
 void apply_event(state& s, const written_off& e) {
   find_or_add(s, e.amount.currency).sums.available += e.amount.amount;
 }
+void apply_event(state& s, const counted& e) { yearly_sales::add_sales(s.sold, e.change); }
+void apply_event(state& s, const rated& e) { s.rating = e.rating; }
+void apply_event(state& s, const tax_hold& e) { s.tax_hold = e; }
 
 }  // namespace
 
@@ -119,9 +124,13 @@ std::int64_t debt_of(const state& s, currency unit) {
   return 0;
 }
 
+bool are_payouts_stopped(const state& s) {
+  return s.standing.is_restricted || (s.tax_hold && s.tax_hold->is_held);
+}
+
 bool is_payable(const state& s, const currency_balance& one, std::int64_t amount_min) {
-  return !s.standing.is_restricted && !s.destination.account_ref.empty() &&
-         one.sums.available > 0 && one.sums.available >= amount_min;
+  return !are_payouts_stopped(s) && !s.destination.account_ref.empty() && one.sums.available > 0 &&
+         one.sums.available >= amount_min;
 }
 
 /// Each seller has a fixed moment in the interval, so that the provider does not get all payouts at
@@ -182,12 +191,61 @@ decision<event> with_debt_row(state s, currency unit, decision<event> d, const c
   return d;
 }
 
+/// Rates the years with these sales, and tells the tax record if the rating changes. Without a
+/// `duty`, the rating keeps what it knows of it.
+void add_rating(const state& s, std::span<const yearly_sales::quarter_sales> sold,
+                const market::seller_report_duty* duty, decision<event>& d, const context& ctx) {
+  auto rating = s.rating.value_or(yearly_sales::rating{});
+  std::vector<price> limits;
+  if (!rating.years.empty()) limits = rating.years.back().limits;
+  if (duty != nullptr) {
+    rating = yearly_sales::with_duty(std::move(rating), *duty, ctx.now);
+    limits = duty->limits;
+  }
+  rating = yearly_sales::rate(std::move(rating), sold, limits, ctx.now);
+  if (rating.years.empty() || s.rating == rating) return;
+  d.events.emplace_back(rated{rating});
+  d.effects.emplace_back(send_to<std::variant<tax_record::note_rating>>(
+      tax_record::derive_id(seller_of(ctx.self)),
+      tax_record::note_rating{.number = s.version + d.events.size(), .rating = rating}));
+}
+
+/// The node's copy of the settings may be old, so only `rate_years` turns the duty off.
+void count_sales(const state& s, const yearly_sales::quarter_sales& change, decision<event>& d,
+                 const context& ctx) {
+  d.events.emplace_back(counted{change});
+  const auto* duty = ctx.settings ? &ctx.settings->duties().seller_report : nullptr;
+  if (duty != nullptr && !duty->on) duty = nullptr;
+  if (duty == nullptr && !s.rating) return;
+  auto sold = s.sold;
+  yearly_sales::add_sales(sold, change);
+  add_rating(s, sold, duty, d, ctx);
+}
+
 result<decision<event>> handle(const state& s, const book& c, const context& ctx) {
   const booked e{.currency = c.currency, .change = c.change};
   decision<event> d{.events = {e}, .reply = empty_reply()};
   if (c.change.available != 0)
     d = add_to_next_payout(s, c.order, e, {c.change.available, c.currency}, ctx);
-  return with_debt_row(s, c.currency, std::move(d), ctx);
+  d = with_debt_row(s, c.currency, std::move(d), ctx);
+  if (c.sold) count_sales(s, *c.sold, d, ctx);
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const rate_years& c, const context& ctx) {
+  decision<event> d;
+  add_rating(s, s.sold, &c.duty, d, ctx);
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const tax_hold& c, const context& ctx) {
+  if (s.tax_hold && c.number <= s.tax_hold->number) return decision<event>{};
+  return with_schedule(s, {.events = {c}}, ctx);
+}
+
+result<decision<event>> handle(const state& s, const confirm_payout&, const context&) {
+  if (!are_payouts_stopped(s)) return decision<event>{};
+  return problem{code::invalid_transition, "the payouts of this seller are stopped"};
 }
 
 result<decision<event>> handle(const state& s, const write_off& c, const context& ctx) {
@@ -317,7 +375,9 @@ result<decision<event>> handle(const state& s, const erase_person& c, const cont
 }  // namespace
 
 RESALEHUB_SENDERS(sent<book, count_sale>{sent_by::entity<earning_id>},
-                  sent<reopen, add_leftovers>{sent_by::entity<payout_id>},
+                  sent<reopen, add_leftovers, confirm_payout>{sent_by::entity<payout_id>},
+                  sent<rate_years>{sent_by::entity<seller_report::seller_report_id>},
+                  sent<tax_hold>{sent_by::entity<tax_record::tax_record_id>},
                   sent<write_off>{sent_by::operator_ | sent_by::entity<approval_id>},
                   sent<charge_advertising>{sent_by::entity<campaign_id>},
                   sent<charge_postage>{sent_by::entity<order_id>},
@@ -343,8 +403,10 @@ view view_of(const state& s, const entity_id&) {
   return shown;
 }
 
-result<reply_value> ask(const state& s, const query&, const context& ctx) {
-  if (ctx.caller != seller_of(ctx.self)) return entity_not_found();
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
+  if (ctx.caller != seller_of(ctx.self) && !ctx.is_from(sent_by::staff)) return entity_not_found();
+  if (std::holds_alternative<read_sales>(q))
+    return reply_value{sales_view{.sold = s.sold, .account_ref = s.destination.account_ref}};
   return reply_value{view_of(s, ctx.caller)};
 }
 
@@ -381,6 +443,7 @@ RESALEHUB_ENTITY_KIND("balance", .transitions = table.describe(),
                       .indexes = {{"payable", row_slot::id_text_starts_key},
                                   {"debts", row_slot::id_text_starts_key},
                                   {"payout_items", row_slot::id_text_starts_key},
-                                  {"ledger", row_slot::id_text_starts_key}})
+                                  {"ledger", row_slot::id_text_starts_key}},
+                      .reads_settings = true)
 
 }  // namespace resalehub::balance

@@ -3,7 +3,8 @@
 /// change of the available amount is stored as an item of the next payout, whose id is known in
 /// advance. So one event claims all of them, no item can belong to two payouts, and the state does
 /// not grow with the sales. A negative amount stays until later earnings have made up for it,
-/// or until it is written off.
+/// or until it is written off. The balance also adds up the sales of each quarter
+/// (yearly_sales.hpp).
 
 #include <optional>
 #include <string>
@@ -15,6 +16,7 @@
 #include "actors/accounts/payout_hold.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/money/yearly_sales.hpp"
 #include "base/money.hpp"
 
 namespace resalehub::balance {
@@ -79,6 +81,14 @@ struct leftovers {
 };
 RESALEHUB_DESCRIBE(leftovers, account_ref, amounts)
 
+/// Sent by the tax record, and stored as an event. Deliveries are not ordered, so the highest
+/// number counts.
+struct tax_hold {
+  std::uint64_t number = 0;
+  bool is_held = false;
+};
+RESALEHUB_DESCRIBE(tax_hold, number, is_held)
+
 // -- state ----------------------------------------------------------------------------------------
 
 BOOST_DEFINE_ENUM_CLASS(phase, collecting, payable)
@@ -101,12 +111,15 @@ struct state {
   std::optional<balance::leftovers> leftovers = {};
   std::vector<order_id> first_sales = {};  ///< at most `first_sales_hold::count`
   std::optional<instant> first_sales_until = {};
-  static constexpr std::string_view packed_only_if_set[] = {"leftovers", "first_sales",
-                                                            "first_sales_until"};
+  std::vector<yearly_sales::quarter_sales> sold = {};
+  std::optional<yearly_sales::rating> rating = {};  ///< empty while no year is rated
+  std::optional<balance::tax_hold> tax_hold = {};
+  static constexpr std::string_view packed_only_if_set[] = {
+      "leftovers", "first_sales", "first_sales_until", "sold", "rating", "tax_hold"};
 };
 RESALEHUB_DESCRIBE(currency_balance, currency, sums, payouts, advertising)
 RESALEHUB_DESCRIBE(state, id, phase, currencies, destination, next_payout_at, version, held_until,
-                   standing, leftovers, first_sales, first_sales_until)
+                   standing, leftovers, first_sales, first_sales_until, sold, rating, tax_hold)
 
 payout_id next_payout_id(const entity_id& balance, const currency_balance& one);
 
@@ -118,6 +131,7 @@ struct book {
   order_id order;
   resalehub::currency currency;
   amounts change;
+  std::optional<yearly_sales::quarter_sales> sold = {};  ///< a change
 };
 /// Sent by a payout whose money came back. The reply is the same as for `book`.
 struct reopen {
@@ -149,10 +163,17 @@ struct add_leftovers {  ///< Sent by a payout that has ended.
 struct write_off {
   money amount;
 };
+/// Sent by a payout that has waited for funds. Refused while the seller must not be paid.
+struct confirm_payout {};
+/// Sent by the report on sellers when its duty has changed, possibly several times.
+struct rate_years {
+  market::seller_report_duty duty;
+};
+RESALEHUB_DESCRIBE(rate_years, duty)
 RESALEHUB_DESCRIBE(count_sale, order, rule)
 RESALEHUB_DESCRIBE(add_leftovers, change)
 RESALEHUB_DESCRIBE(write_off, amount)
-RESALEHUB_DESCRIBE(book, order, currency, change)
+RESALEHUB_DESCRIBE(book, order, currency, change, sold)
 RESALEHUB_DESCRIBE(reopen, amount)
 RESALEHUB_DESCRIBE(charge_advertising, cost)
 RESALEHUB_DESCRIBE(charge_postage, shipment, cost)
@@ -193,9 +214,17 @@ struct written_off {
   user_id seller;
   money amount;
 };
-using event =
-    std::variant<booked, advertising_charged, claimed, destination_set, scheduled, unscheduled,
-                 held, standing_notice, first_sale_counted, leftovers_added, written_off>;
+struct counted {
+  yearly_sales::quarter_sales change;
+};
+struct rated {
+  yearly_sales::rating rating;
+};
+using event = std::variant<booked, advertising_charged, claimed, destination_set, scheduled,
+                           unscheduled, held, standing_notice, first_sale_counted, leftovers_added,
+                           written_off, counted, rated, tax_hold>;
+RESALEHUB_DESCRIBE(counted, change)
+RESALEHUB_DESCRIBE(rated, rating)
 RESALEHUB_DESCRIBE(booked, currency, change)
 RESALEHUB_DESCRIBE(advertising_charged, cost)
 RESALEHUB_DESCRIBE(claimed, payout, amount)
@@ -209,6 +238,14 @@ RESALEHUB_DESCRIBE(written_off, seller, amount)
 // -- queries --------------------------------------------------------------------------------------
 
 struct read {};  ///< Sent by the seller.
+
+struct read_sales {};  ///< Sent by the seller or by staff.
+
+struct sales_view {
+  std::vector<yearly_sales::quarter_sales> sold;
+  std::string account_ref;  ///< empty unless the payout account is active
+};
+RESALEHUB_DESCRIBE(sales_view, sold, account_ref)
 
 struct currency_view {
   money pending;
@@ -229,12 +266,13 @@ RESALEHUB_DESCRIBE(event_data, seller_id, amount)
 RESALEHUB_DESCRIBE(currency_view, pending, frozen, available, minimum_payout)
 RESALEHUB_DESCRIBE(view, balances, next_payout_at, version)
 
-RESALEHUB_PROTOCOL(balance_id, view,
-                   command_list<internal_reply<payout_id, book, reopen>,
-                                internal_reply<std::int64_t, charge_advertising>,
-                                internal_reply<instant, count_sale>, client_reply<view, write_off>,
-                                no_reply<set_destination, pay_out, hold, standing_notice,
-                                         erase_person, add_leftovers, charge_postage>>,
-                   query_list<client_reply<view, read>>)
+RESALEHUB_PROTOCOL(
+    balance_id, view,
+    command_list<internal_reply<payout_id, book, reopen>,
+                 internal_reply<std::int64_t, charge_advertising>,
+                 internal_reply<instant, count_sale>, client_reply<view, write_off>,
+                 no_reply<set_destination, pay_out, hold, standing_notice, erase_person,
+                          add_leftovers, charge_postage, confirm_payout, rate_years, tax_hold>>,
+    query_list<client_reply<view, read>, internal_reply<sales_view, read_sales>>)
 
 }  // namespace resalehub::balance

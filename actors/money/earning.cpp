@@ -5,6 +5,7 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/seller_report_commands.hpp"
 
 namespace resalehub::earning {
 
@@ -39,6 +40,17 @@ void enter(state& s, phase to, const balance::amounts& booked) {
   s.phase = to;
 }
 
+/// A sale that has earned nothing, such as a cancelled one, does not count.
+yearly_sales::quarter_sales sales_of(const report& latest) {
+  const bool counts = latest.amount.amount > 0;
+  return {.number = yearly_sales::quarter_of(latest.placed_at),
+          .currency = latest.amount.currency,
+          .quantity = counts ? 1 : 0,
+          .amount = latest.amount.amount,
+          .commission = counts ? latest.commission : 0};
+}
+
+void apply_event(state& s, const counted&) { s.sold = sales_of(s.latest); }
 void apply_event(state& s, const reported& e) {
   s.order = e.order;
   s.latest = e.latest;
@@ -100,6 +112,17 @@ event next_booking(const state& s, instant now) {
   return held{};
 }
 
+/// Returns the change of the quarter's sales that the balance does not have yet.
+std::optional<yearly_sales::quarter_sales> uncounted_sales(const state& s, const context& ctx) {
+  auto change = sales_of(s.latest);
+  const auto sent = s.sold.value_or(yearly_sales::quarter_sales{});
+  change.quantity -= sent.quantity;
+  change.amount -= sent.amount;
+  change.commission -= sent.commission;
+  if (change.is_zero() || !has_tax_records(ctx.format)) return std::nullopt;
+  return change;
+}
+
 /// Returns a decision with these events that also books what the balance does not have yet.
 decision<event> book_after(state s, std::vector<event> events, const context& ctx) {
   for (const auto& e : events) earning::apply(s, e);
@@ -110,16 +133,18 @@ decision<event> book_after(state s, std::vector<event> events, const context& ct
   earning::apply(s, next);
   if (s.phase == phase::pending && s.latest.stage == order_stage::received && s.available_at)
     d.effects.emplace_back(set_timer_at<command>("hold", *s.available_at, end_hold{}));
-  if (s.phase == before.phase && s.booked == before.booked) return d;
-  d.events.push_back(next);
-  if (s.booked == before.booked) return d;
+  if (s.phase != before.phase || s.booked != before.booked) d.events.push_back(next);
+  const auto sold = uncounted_sales(s, ctx);
+  if (sold) d.events.emplace_back(counted{});
+  if (s.booked == before.booked && !sold) return d;
   d.effects.emplace_back(send_to<balance::command>(
       balance::derive_id(s.latest.seller),
       balance::book{.order = s.order,
                     .currency = s.latest.amount.currency,
                     .change = {.pending = s.booked.pending - before.booked.pending,
                                .frozen = s.booked.frozen - before.booked.frozen,
-                               .available = s.booked.available - before.booked.available}},
+                               .available = s.booked.available - before.booked.available},
+                    .sold = sold},
       s.booking ? std::to_string(*s.booking) : ""));
   return d;
 }
@@ -151,6 +176,11 @@ result<decision<event>> handle(const state& s, const end_hold&, const context& c
   return book_after(s, {}, ctx);
 }
 
+result<decision<event>> handle(const state& s, const count&, const context& ctx) {
+  if (!uncounted_sales(s, ctx)) return decision<event>{};
+  return book_after(s, {}, ctx);
+}
+
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
   if (instant until; c.tag == first_sales_tag && !s.available_at && unpack(c.value, until)) {
     const reported timed{.order = s.order,
@@ -167,6 +197,7 @@ result<decision<event>> handle(const state& s, const receive_answer& c, const co
 }  // namespace
 
 RESALEHUB_SENDERS(sent<report, report_with_hold>{sent_by::entity<order_id>},
+                  sent<count>{sent_by::entity<seller_report::seller_report_id>},
                   sent<end_hold, receive_answer>{sent_by::self})
 
 RESALEHUB_DECIDE_BY_HANDLE()

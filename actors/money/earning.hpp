@@ -48,6 +48,9 @@ struct report_with_hold {
   balance::first_sales_hold first_sales;
 };
 struct end_hold {};  ///< Sent by a timer.
+/// Sent by the report on sellers, possibly several times. An earning of an earlier version then
+/// tells the balance its part of the quarter's sales.
+struct count {};
 RESALEHUB_DESCRIBE_GROUP(report, order_version, seller, amount, commission, stage, placed_at,
                          hold_ms)
 RESALEHUB_DESCRIBE(report_with_hold, latest, first_sales)
@@ -73,8 +76,11 @@ struct state {
   std::optional<std::uint64_t> booking;
   std::optional<payout_id> payout;  ///< has claimed the earning, or will; may not exist yet
   std::uint64_t version = 0;
+  std::optional<yearly_sales::quarter_sales> sold = {};  ///< as it was sent to the balance
+  static constexpr std::string_view packed_only_if_set[] = {"sold"};
 };
-RESALEHUB_DESCRIBE(state, order, latest, phase, available_at, booked, booking, payout, version)
+RESALEHUB_DESCRIBE(state, order, latest, phase, available_at, booked, booking, payout, version,
+                   sold)
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -91,7 +97,8 @@ struct reversed {};
 struct booking_confirmed {
   payout_id payout;
 };
-using event = std::variant<reported, held, frozen, released, reversed, booking_confirmed>;
+struct counted {};  ///< The latest report counts among the sales of its quarter.
+using event = std::variant<reported, held, frozen, released, reversed, booking_confirmed, counted>;
 RESALEHUB_DESCRIBE(reported, order, latest, available_at)
 RESALEHUB_DESCRIBE(booking_confirmed, payout)
 
@@ -121,8 +128,9 @@ RESALEHUB_DESCRIBE(event_data, order_id, seller_id, amount)
 /// Sets the earning's `payout_id` and status from the payout that now contains its money.
 void note_payout(view& shown, const payout::view& holder);
 
-RESALEHUB_PROTOCOL(earning_id, view,
-                   command_list<no_reply<report, end_hold, receive_answer, report_with_hold>>,
-                   query_list<internal_reply<view, read>>)
+RESALEHUB_PROTOCOL(
+    earning_id, view,
+    command_list<no_reply<report, end_hold, receive_answer, report_with_hold, count>>,
+    query_list<internal_reply<view, read>>)
 
 }  // namespace resalehub::earning

@@ -5,6 +5,7 @@
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
+#include "actors/entity/staff_list.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/balance.hpp"
 #include "actors/money/ledger.hpp"
@@ -293,14 +294,22 @@ result<decision<event>> handle(const state& s, const create& c, const context& c
                  ctx);
 }
 
+std::string confirmation_tag(const state& s) { return "confirm/" + std::to_string(s.failures); }
+
+/// The seller may have been banned during the wait. Money that is transferred is theirs already.
 result<decision<event>> handle(const state& s, const resume&, const context& ctx) {
   if (!s.waits_until) return decision<event>{};
-  return advance(s, resumed{}, ctx);
+  if (!s.transfer_ref.empty() || !has_tax_records(ctx.format)) return advance(s, resumed{}, ctx);
+  return decision<event>{
+      .effects = {send_to<balance::command>(balance::derive_id(s.details.seller_id),
+                                            balance::confirm_payout{}, confirmation_tag(s))}};
 }
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
   if (carried e; c.tag == reopen_tag && !s.carried_to && unpack(c.value, e.to))
     return advance(s, e, ctx);
+  if (s.waits_until && s.transfer_ref.empty() && c.tag == confirmation_tag(s))
+    return advance(s, c.refused ? event{cancelled{}} : event{resumed{}}, ctx);
   decision<event> d;
   if (const auto call = current_call(s); !call || call->tag != c.tag) return d;
   const auto outcome = payout_port::outcome_of(c);
@@ -384,11 +393,11 @@ result<reply_value> ask(const state& s, const query&, const context& ctx) {
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  staff_list::add_rows(s, rows);
   if (s.phase == phase::absent) return;
   const auto key = row_key::newest_first(s.details.created_at, s.details.id);
   rows.push_back({.index = seller_payouts_index(s.details.seller_id), .key = key, .value = {}});
-  if (s.phase == phase::failed || s.is_reversal_refused || s.is_overdue)
-    rows.push_back({.index = std::string{stuck_index}, .key = key, .value = {}});
+  if (is_stuck(s)) rows.push_back({.index = std::string{stuck_index}, .key = key, .value = {}});
 }
 
 constexpr auto payout_events = make_event_types<event_data>(
@@ -396,8 +405,8 @@ constexpr auto payout_events = make_event_types<event_data>(
      {"payout.paid", "A payout has arrived at the seller's bank."},
      {"payout.failed", "A payout has failed and waits for an operator."},
      {"payout.cancelled",
-      "An operator cancelled a payout, or its account was closed. The amount goes back to the "
-      "balance."},
+      "An operator cancelled a payout, its account was closed, or the seller's payouts were "
+      "stopped while it waited for funds. The amount goes back to the balance."},
      {"payout.kept", "A payout is too small for the bank. The next one takes its money along."},
      {"payout.returned", "The bank returned a payout. The amount goes back to the balance."}},
     R"({"status": "paid", "failure": null})");
@@ -423,7 +432,8 @@ bool has_open_money(const state& s) {
 RESALEHUB_ENTITY_KIND("payout", .transitions = table.describe(),
                       .event_types = describe_events(payout_events),
                       .personal_data = personal_data_use::exported_view,
-                      .indexes = {{"payouts", row_slot::id_ends_key},
+                      .indexes = {staff_list::rule,
+                                  {"payouts", row_slot::id_ends_key},
                                   {"stuck_payouts", row_slot::id_ends_key},
                                   {"ledger", row_slot::id_text_starts_key}})
 

@@ -66,6 +66,10 @@ RESALEHUB_DESCRIBE(state, details, phase, account_ref, transfer_ref, payout_ref,
                    leftovers, is_transfer_posted, arrival, waits_until, lacks_funds_since,
                    is_overdue)
 
+inline bool is_stuck(const state& s) {
+  return s.phase == phase::failed || s.is_reversal_refused || s.is_overdue;
+}
+
 // -- commands -------------------------------------------------------------------------------------
 
 struct create {  ///< Sent by the balance.

@@ -5,6 +5,7 @@
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/active_settings.hpp"
 #include "actors/ports/sandbox_payout.hpp"
 #include "base/json.hpp"
 
@@ -40,6 +41,8 @@ void apply_event(state& s, const closed&) {
 void apply_event(state& s, const minimum_changed& e) { s.minimum = e.minimum; }
 void apply_event(state& s, const bank_added& e) { s.banks.push_back(e.bank); }
 void apply_event(state& s, const standing_notice& e) { s.standing = e; }
+void apply_event(state& s, const bank_refused& e) { s.refusal = e; }
+void apply_event(state& s, const refusal_ended&) { s.refusal.reset(); }
 
 }  // namespace
 
@@ -136,6 +139,33 @@ void record_report(state& s, decision<event>& d, const payout_port::account_repo
   announce_phase(s, d);
 }
 
+void end_refusal(state& s, decision<event>& d) {
+  if (!s.refusal) return;
+  d.effects.emplace_back(
+      restriction::report_phase(s.refusal->statement, s.seller, restriction::phase::ended));
+  record(s, d, refusal_ended{});
+}
+
+void state_reasons(state& s, decision<event>& d, const bank_account::bank_account_id& bank,
+                   const context& ctx) {
+  const bool is_due = has_notices(ctx.format) && ctx.settings && ctx.settings->duties().notices.on;
+  if (!is_due || (s.refusal && s.refusal->bank == bank)) return;
+  end_refusal(s, d);
+  const restriction::statement reasons{.measure = restriction::measure::payouts_stopped,
+                                       .category = restriction::category::linked_account,
+                                       .automation = restriction::automation::decision};
+  record(s, d, bank_refused{bank, restriction::impose(s.seller, reasons, ctx, d.effects)});
+}
+
+/// Lets the seller use a bank account, and reads the account again.
+void admit_bank(state& s, decision<event>& d, const bank_account::bank_account_id& bank,
+                const context& ctx) {
+  record(s, d, bank_added{bank});
+  if (s.standing.is_restricted)
+    d.effects.emplace_back(send_to<bank_account::command>(bank, s.standing));
+  if (!s.account_ref.empty()) request_read(s, d, ctx);
+}
+
 /// Records the report, unless it has a new bank account, which is checked for bans first.
 void check_report(state& s, decision<event>& d, const payout_port::account_report& report,
                   const context& ctx) {
@@ -147,6 +177,7 @@ void check_report(state& s, decision<event>& d, const payout_port::account_repor
                                                           bank_step(s) + to_text(bank)));
     return;
   }
+  end_refusal(s, d);
   record_report(s, d, report);
 }
 
@@ -155,18 +186,15 @@ void check_report(state& s, decision<event>& d, const payout_port::account_repor
 decision<event> handle_answer_of_bank(state s, const receive_answer& c, const context& ctx) {
   decision<event> d{.reply = empty_reply()};
   if (!c.tag.starts_with(bank_step(s))) return d;
-  if (c.refused) {
-    record_report(
-        s, d,
-        {.account_ref = s.account_ref, .requirements = {std::string{other_bank_requirement}}});
-    return d;
-  }
   const auto bank = id_from_text<bank_account::bank_account_id>(c.tag.substr(bank_step(s).size()));
   check(bank.has_value(), "the tag names a bank account");
-  record(s, d, bank_added{*bank});
-  if (s.standing.is_restricted)
-    d.effects.emplace_back(send_to<bank_account::command>(*bank, s.standing));
-  request_read(s, d, ctx);
+  if (!c.refused) {
+    admit_bank(s, d, *bank, ctx);
+    return d;
+  }
+  record_report(
+      s, d, {.account_ref = s.account_ref, .requirements = {std::string{other_bank_requirement}}});
+  state_reasons(s, d, *bank, ctx);
   return d;
 }
 
@@ -248,6 +276,15 @@ result<decision<event>> handle(const state& s, const standing_notice& c, const c
   return d;
 }
 
+result<decision<event>> handle(state s, const restriction::lift&, const context& ctx) {
+  decision<event> d;
+  if (!s.refusal || ctx.caller != s.refusal->statement) return d;
+  const auto bank = s.refusal->bank;
+  end_refusal(s, d);
+  admit_bank(s, d, bank, ctx);
+  return d;
+}
+
 result<decision<event>> handle(state s, const receive_answer& c, const context& ctx) {
   if (c.tag.starts_with("bank/")) return handle_answer_of_bank(std::move(s), c, ctx);
   decision<event> d;
@@ -280,6 +317,7 @@ RESALEHUB_SENDERS(sent<onboard, read_again, standing_notice>{sent_by::person},
                   sent<psp::refresh>{
                       sent_by::self |
                       sent_by::entity<provider_event_id, sandbox_bank::bank_id, payout_id>},
+                  sent<restriction::lift>{sent_by::entity<restriction::restriction_id>},
                   sent<receive_answer>{sent_by::self})
 
 RESALEHUB_DECIDE_BY_HANDLE()
@@ -324,6 +362,7 @@ std::vector<user_id> data_owners(const state&) { return {}; }
 RESALEHUB_ENTITY_KIND("payout_account", .transitions = table.describe(),
                       .event_types = describe_events(account_events),
                       .personal_data = personal_data_use::exported_view,
-                      .indexes = {{"provider_accounts", row_slot::id_text_starts_key}})
+                      .indexes = {{"provider_accounts", row_slot::id_text_starts_key}},
+                      .reads_settings = true)
 
 }  // namespace resalehub::payout_account

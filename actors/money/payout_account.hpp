@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/market/restriction_commands.hpp"
 #include "actors/money/balance.hpp"
 #include "actors/money/bank_account.hpp"
 #include "actors/ports/payout.hpp"
@@ -24,6 +25,13 @@ inline std::string provider_index(std::string_view account_ref) {
 
 /// The only requirement of an account whose bank account has refused the seller.
 inline constexpr std::string_view other_bank_requirement = "other_bank_account";
+
+/// A bank account that has refused the seller, with the statement of reasons for that.
+struct bank_refused {
+  bank_account::bank_account_id bank;
+  restriction::restriction_id statement;
+};
+RESALEHUB_DESCRIBE(bank_refused, bank, statement)
 
 // -- state ----------------------------------------------------------------------------------------
 
@@ -44,10 +52,11 @@ struct state {
   std::vector<bank_account::bank_account_id> banks = {};
   standing_notice standing = {};
   std::optional<money> minimum = {};  ///< the provider's smallest payout
-  static constexpr std::string_view packed_only_if_set[] = {"minimum"};
+  std::optional<bank_refused> refusal = {};
+  static constexpr std::string_view packed_only_if_set[] = {"minimum", "refusal"};
 };
 RESALEHUB_DESCRIBE(state, seller, phase, schedule, account_ref, requirements, waiting, onboardings,
-                   reads, version, banks, standing, minimum)
+                   reads, version, banks, standing, minimum, refusal)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -89,9 +98,10 @@ struct minimum_changed {
 struct bank_added {
   bank_account::bank_account_id bank;
 };
+struct refusal_ended {};
 using event = std::variant<link_requested, link_answered, connected, read_requested,
                            requirements_changed, activated, restricted, rejected, bank_added,
-                           standing_notice, closed, minimum_changed>;
+                           standing_notice, closed, minimum_changed, bank_refused, refusal_ended>;
 RESALEHUB_DESCRIBE(link_requested, seller, request, schedule)
 RESALEHUB_DESCRIBE(link_answered, is_announced)
 RESALEHUB_DESCRIBE(minimum_changed, minimum)
@@ -119,9 +129,10 @@ struct event_data {
 RESALEHUB_DESCRIBE(view, status, requirements, onboarding, version, allowed_actions, needs_country)
 RESALEHUB_DESCRIBE(event_data, seller_id, status, requirements)
 
-RESALEHUB_PROTOCOL(payout_account_id, view,
-                   command_list<client_reply<view, onboard, read_again>,
-                                no_reply<psp::refresh, receive_answer, standing_notice>>,
-                   query_list<client_reply<view, read>>)
+RESALEHUB_PROTOCOL(
+    payout_account_id, view,
+    command_list<client_reply<view, onboard, read_again>,
+                 no_reply<psp::refresh, receive_answer, standing_notice, restriction::lift>>,
+    query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::payout_account

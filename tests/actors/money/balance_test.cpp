@@ -176,12 +176,14 @@ TEST_CASE("a balance takes every transition of its table", "[ledger]") {
 }
 
 TEST_CASE("golden bytes of balance events and payout items decode", "[ledger]") {
-  check_golden<event>("balance",
-                      {standing_notice{nth<user_id>(1), 4, true}, booked{eur, {1, 2, -3}},
-                       advertising_charged{{5, eur}}, claimed{nth<payout_id>(1), {900, eur}},
-                       destination_set{self, {2, "acct", daily}}, scheduled{noon}, held{noon},
-                       unscheduled{}, first_sale_counted{nth<order_id>(1), noon},
-                       leftovers_added{{"acct", {{7, eur}}}}, written_off{ann, {900, eur}}});
+  check_golden<event>(
+      "balance",
+      {standing_notice{nth<user_id>(1), 4, true}, booked{eur, {1, 2, -3}},
+       advertising_charged{{5, eur}}, claimed{nth<payout_id>(1), {900, eur}},
+       destination_set{self, {2, "acct", daily}}, scheduled{noon}, held{noon}, unscheduled{},
+       first_sale_counted{nth<order_id>(1), noon}, leftovers_added{{"acct", {{7, eur}}}},
+       written_off{ann, {900, eur}}, counted{{8104, eur, 1, 900, 100}},
+       rated{{true, 5, {{2026, true, {money{900, eur}}}}}}, tax_hold{3, true}});
   check_golden<std::variant<payout_item>>(
       "payout_item", {payout_item{nth<payout_id>(1), nth<order_id>(1), {900, eur}, noon}});
 }

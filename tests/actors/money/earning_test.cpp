@@ -1,5 +1,6 @@
 #include "actors/money/earning.hpp"
 
+#include "actors/market/seller_report_commands.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 
@@ -46,7 +47,7 @@ TEST_CASE("an earning ignores a report that was overtaken, and strangers", "[led
 TEST_CASE("an earning becomes available when its hold ends, unless it is contested", "[ledger]") {
   auto receipt = report_of(1, received);
   receipt.hold_ms = milliseconds{500};
-  const auto first = entity{self}.when(sale, receipt).then_a<reported, held>();
+  const auto first = entity{self}.when(sale, receipt).then_a<reported, held, counted>();
   CHECK(first.effects<set_timer>().at(0).at == noon + receipt.hold_ms);
   auto waiting = entity{self}.after(sale, receipt).at(noon + receipt.hold_ms);
   CHECK(change_of(waiting.when(self, end_hold{})) == balance::amounts{-900, 0, 900});
@@ -57,13 +58,13 @@ TEST_CASE("an earning waits for the balance to say how long a first sale is held
   auto receipt = report_of(1, received);
   receipt.hold_ms = milliseconds{500};
   const report_with_hold first{receipt, {1, std::chrono::days{7}}};
-  const auto asked = entity{self}.when(sale, first).then_a<reported, held>();
+  const auto asked = entity{self}.when(sale, first).then_a<reported, held, counted>();
   auto waiting = entity{self}.after(sale, first);
   waiting.when(self, end_hold{}).then();
   const auto end = noon + std::chrono::days{7};
-  const receive_answer counted{.tag = asked.effects<send>().back().tag, .value = packed(end)};
-  CHECK(waiting.when(self, counted).effects<set_timer>().at(0).at == end + receipt.hold_ms);
-  waiting.after(self, counted).at(end).when(self, counted).then();
+  const receive_answer timed{.tag = asked.effects<send>().back().tag, .value = packed(end)};
+  CHECK(waiting.when(self, timed).effects<set_timer>().at(0).at == end + receipt.hold_ms);
+  waiting.after(self, timed).at(end).when(self, timed).then();
   waiting.at(end + receipt.hold_ms).when(self, end_hold{}).then(released{});
 }
 
@@ -80,6 +81,26 @@ TEST_CASE("an earning changes the available amount only one step at a time", "[l
   CHECK(earned.when(self, confirmation(earned.state(), 2)).state().payout == nth<payout_id>(1));
 }
 
+TEST_CASE("an earning of an earlier version is counted once, and a late refund in its quarter",
+          "[ledger]") {
+  const auto sold_by = [](const command_outcome<state, event>& outcome) {
+    const auto sent = unpack_trusted<balance::command>(outcome.effects<send>().at(0).command);
+    return std::get<balance::book>(sent).sold;
+  };
+  const auto euro = *currency::from_text("EUR");
+  const auto sweep = seller_report::derive_id({});
+  entity earned{self, {reported{sale, report_of(1, open), {}}, held{}}};
+  const auto first = earned.when(sweep, count{}).then(counted{});
+  CHECK(change_of(first) == balance::amounts{});
+  CHECK(sold_by(first) == yearly_sales::quarter_sales{2026 * 4, euro, 1, 900, 0});
+  earned.after(sweep, count{}).when(sweep, count{}).then();
+  earned.at(noon + std::chrono::days{370});
+  CHECK(sold_by(earned.when(sale, report_of(2, open, 600))) ==
+        yearly_sales::quarter_sales{2026 * 4, euro, 0, -300, 0});
+  CHECK(sold_by(earned.when(sale, report_of(2, open, 0))) ==
+        yearly_sales::quarter_sales{2026 * 4, euro, -1, -900, 0});
+}
+
 TEST_CASE("an earning takes every transition of its table", "[ledger]") {
   check_transitions<entity>({entity{self}}, [](const state& s) {
     const auto next = s.latest.order_version + 1;
@@ -92,8 +113,9 @@ TEST_CASE("an earning takes every transition of its table", "[ledger]") {
 }
 
 TEST_CASE("golden bytes of earning events decode", "[ledger]") {
-  check_golden<event>("earning", {reported{sale, report_of(1, received), noon}, held{}, frozen{},
-                                  released{}, reversed{}, booking_confirmed{nth<payout_id>(1)}});
+  check_golden<event>("earning",
+                      {reported{sale, report_of(1, received), noon}, held{}, frozen{}, released{},
+                       reversed{}, booking_confirmed{nth<payout_id>(1)}, counted{}});
 }
 
 }  // namespace resalehub::earning

@@ -1,5 +1,6 @@
 #include "actors/money/payout_account.hpp"
 
+#include "actors/market/presets.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 
@@ -77,6 +78,18 @@ TEST_CASE("a payout account becomes active only after the check of its bank acco
   checking_bank().after(self, psp::refresh{}).when(self, answer_of_bank()).then();
 }
 
+TEST_CASE("a refused bank account has a statement of reasons, whose appeal admits it", "[ledger]") {
+  auto document = market::default_settings();
+  document.duties = market::legal_duties{.notices = {.on = true}};
+  auto refused = checking_bank().in_market(document);
+  const auto no = answer_of_bank(account_suspended_problem());
+  const auto statement = refused.when(self, no).effects<send>().at(0).to;
+  refused.after(self, no).when(self, no).then();
+  refused.when(nth<restriction::restriction_id>(9), restriction::lift{}).then();
+  refused.when(statement, restriction::lift{})
+      .then(refusal_ended{}, bank_added{bank}, read_requested{});
+}
+
 TEST_CASE("a ban reaches a bank account that is added before or after it", "[ledger]") {
   const auto before = checking_bank().after(self, answer_of_bank()).when(ann, ban).effects<send>();
   const auto after = checking_bank().after(ann, ban).when(self, answer_of_bank()).effects<send>();
@@ -133,7 +146,8 @@ TEST_CASE("golden bytes of payout account events decode", "[ledger]") {
       {link_requested{ann, nth_request(1), {milliseconds{1000}, 100}}, link_answered{},
        connected{"acct"}, read_requested{}, requirements_changed{{"external_account"}, true},
        activated{}, restricted{}, rejected{}, bank_added{bank}, ban, closed{}, link_answered{true},
-       minimum_changed{money{500, *currency::from_text("PLN")}}});
+       minimum_changed{money{500, *currency::from_text("PLN")}},
+       bank_refused{bank, nth<restriction::restriction_id>(1)}, refusal_ended{}});
 }
 
 }  // namespace resalehub::payout_account

@@ -77,23 +77,40 @@ TEST_CASE("a payout waits for funds, and asks again with a new key", "[ledger]")
   CHECK(first.effects<set_timer>().at(0).at == noon + minutes{1});
   waiting.after(self, answer_to("transfer/0", not_yet));
   CHECK(step_of(waiting.when(self, psp::refresh{})) == "none");
-  CHECK(step_of(waiting.when(self, resume{})) == "transfer/1");
-  waiting.after(self, resume{}).when(self, resume{}).then();
+  const receive_answer confirmed{.tag = waiting.when(self, resume{}).effects<send>().at(0).tag};
+  CHECK(step_of(waiting.when(self, confirmed)) == "transfer/1");
+  waiting.after(self, confirmed).when(self, resume{}).then();
+  waiting.when(self, confirmed).then();
   waiting.at(noon + minutes{40})
       .when(self, answer_to("transfer/1", not_yet))
       .then(postponed{noon, noon + minutes{50}});
   CHECK(step_of(waiting.when(self, answer_to("transfer/1", transfer))) == "payout/1");
 }
 
+TEST_CASE("a payout that waits for funds goes back to the balance after a ban", "[ledger]") {
+  const auto waiting = pending().after(self, answer_to("transfer/0", not_yet));
+  const receive_answer stopped{.tag = waiting.when(self, resume{}).effects<send>().at(0).tag,
+                               .refused = problem{code::invalid_transition, "stopped"}};
+  const auto outcome = waiting.when(self, stopped).then(cancelled{});
+  CHECK(step_of(outcome) == "none");
+  CHECK(outcome.effects<send>().back().command ==
+        packed_as<balance::command>(balance::reopen{nine_euros.amount}));
+}
+
 TEST_CASE("a long lack of funds reaches an operator, and then fails the payout", "[ledger]") {
   using std::chrono::days;
-  auto waiting = pending().after(self, answer_to("transfer/0", not_yet)).after(self, resume{});
-  waiting.at(noon + days{9}).after(self, answer_to("transfer/1", not_yet)).after(self, resume{});
+  const auto confirmed = [](int failures) {
+    return receive_answer{.tag = "confirm/" + std::to_string(failures)};
+  };
+  auto waiting = pending().after(self, answer_to("transfer/0", not_yet)).after(self, confirmed(1));
+  waiting.at(noon + days{9})
+      .after(self, answer_to("transfer/1", not_yet))
+      .after(self, confirmed(2));
   CHECK_FALSE(is_stuck(waiting));
   waiting.at(noon + days{10}).after(self, answer_to("transfer/2", not_yet));
   CHECK(is_stuck(waiting));
   CHECK(waiting.state().waits_until == noon + days{10} + std::chrono::hours{6});
-  waiting.after(self, resume{}).at(noon + days{30});
+  waiting.after(self, confirmed(3)).at(noon + days{30});
   waiting.when(self, answer_to("transfer/3", not_yet)).then(failed{not_yet.failure_code});
   // The second step has a time of its own.
   CHECK_FALSE(is_stuck(waiting.after(self, answer_to("transfer/3", transfer))));
