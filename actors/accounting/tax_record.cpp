@@ -1,0 +1,256 @@
+#include "actors/accounting/tax_record.hpp"
+
+#include <algorithm>
+
+#include "actors/accounts/deletion.hpp"
+#include "actors/entity/decision_draft.hpp"
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/entity/typed_entity.hpp"
+#include "actors/money/balance.hpp"
+
+namespace resalehub::tax_record {
+namespace {
+
+bool has_data(const state& s) { return !s.tax_data.name.value.empty(); }
+
+bool is_reported(const state& s, const yearly_sales::rated_year& one) {
+  return one.is_reportable && !s.is_outside_eu;
+}
+
+std::optional<instant> deadline_of(const state& s) {
+  if (s.phase != phase::requested) return std::nullopt;
+  return s.next_step_at + step_interval * (reminders_needed - s.reminders);
+}
+
+// -- apply ----------------------------------------------------------------------------------------
+
+void apply_event(state& s, const rating_noted& e) {
+  s.seller = e.seller;
+  s.latest = e.latest;
+}
+void apply_event(state& s, const requested& e) {
+  s.phase = phase::requested;
+  s.reminders = 0;
+  s.next_step_at = e.next_step_at;
+}
+void apply_event(state& s, const reminded& e) {
+  ++s.reminders;
+  s.next_step_at = e.next_step_at;
+}
+void apply_event(state& s, const payouts_held& e) {
+  s.phase = phase::held;
+  s.statement = e.statement;
+}
+void apply_event(state& s, const payouts_released&) { s.phase = phase::requested; }
+void apply_event(state& s, const request_withdrawn&) { s.phase = phase::idle; }
+void apply_event(state& s, const provided& e) {
+  s.seller = e.seller;
+  s.phase = phase::provided;
+  s.tax_data = e.tax_data;
+  s.is_outside_eu = e.is_outside_eu;
+}
+void apply_event(state& s, const closed&) { s.phase = phase::closed; }
+
+}  // namespace
+
+RESALEHUB_APPLY_BY_EVENT()
+
+std::string sellers_index(std::int64_t year) { return "tax_sellers/" + std::to_string(year); }
+
+instant kept_until(const state& s) {
+  instant until;
+  for (const auto& one : s.latest.rating.years)
+    if (has_data(s) && is_reported(s, one))
+      until = yearly_sales::start_of_year(one.year + 1 + s.latest.rating.keep_years);
+  return until;
+}
+
+// -- decide ---------------------------------------------------------------------------------------
+
+namespace {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::idle, action<requested>, role::system, phase::requested},
+    {phase::idle, action<provide>, role::seller, phase::provided},
+    {phase::idle, action<erase_person>, role::saga, phase::closed},
+    {phase::requested, action<reminded>, role::system, phase::requested},
+    {phase::requested, action<payouts_held>, role::system, phase::held},
+    {phase::requested, action<request_withdrawn>, role::system, phase::idle},
+    {phase::requested, action<provide>, role::seller, phase::provided},
+    {phase::requested, action<erase_person>, role::saga, phase::closed},
+    {phase::held, action<payouts_released>, role::system, phase::requested},
+    {phase::held, action<restriction::lift>, role::saga, phase::requested},
+    {phase::held, action<provide>, role::seller, phase::provided},
+    {phase::held, action<erase_person>, role::saga, phase::closed},
+    {phase::provided, action<provide>, role::seller, phase::provided},
+    {phase::provided, action<erase_person>, role::saga, phase::closed},
+});
+
+using draft = decision_draft<state, event, tax_record::apply>;
+
+void report_hold(draft& d) {
+  d.add_effect(send_to<balance::command>(
+      balance::derive_id(d.s.seller),
+      balance::tax_hold{.number = d.s.version, .is_held = d.s.phase == phase::held}));
+}
+
+void start_hold(draft& d) {
+  const restriction::statement reasons{
+      .measure = restriction::measure::payouts_stopped,
+      .category = restriction::category::tax_data,
+      .ground = restriction::ground::law,
+      .reference = restriction::reference_text{"Directive (EU) 2021/514, Annex V, Section IV A"},
+      .automation = restriction::automation::decision};
+  d.add(payouts_held{restriction::impose(d.s.seller, reasons, d.ctx, d.made.effects)});
+  report_hold(d);
+}
+
+void end_hold(draft& d) {
+  if (d.s.phase != phase::held) return;
+  d.add(payouts_released{});
+  report_hold(d);
+  d.add_effect(restriction::report_phase(d.s.statement, d.s.seller, restriction::phase::ended));
+}
+
+/// Takes the step that is due. Each step counts from the one before, so the seller has the whole
+/// time also after an outage.
+decision<event> follow_up(draft d) {
+  const auto& s = d.s;
+  const auto now = d.ctx.now;
+  if (s.phase == phase::provided || s.phase == phase::closed) return std::move(d.made);
+  const auto& rating = s.latest.rating;
+  const auto this_year = yearly_sales::year_of(now);
+  const bool is_reportable =
+      rating.is_on && std::ranges::any_of(rating.years, &yearly_sales::rated_year::is_reportable);
+  const bool is_near =
+      rating.is_on && !rating.years.empty() && rating.years.back().year >= this_year;
+  if (!is_reportable) end_hold(d);
+  if (!is_reportable && !is_near) {
+    if (s.phase == phase::requested) d.add(request_withdrawn{});
+  } else if (s.phase == phase::idle) {
+    d.add(requested{now + step_interval});
+  } else if (s.phase == phase::requested && now >= s.next_step_at) {
+    if (s.reminders < reminders_needed) d.add(reminded{now + step_interval});
+    else if (is_reportable) start_hold(d);
+  }
+  if (s.phase == phase::requested) {
+    const auto at =
+        s.next_step_at > now ? s.next_step_at : yearly_sales::start_of_year(this_year + 1);
+    d.add_effect(set_timer_at<command>("proceed", at, proceed{}));
+  }
+  return std::move(d.made);
+}
+
+result<decision<event>> handle(const state& s, const note_rating& c, const context& ctx) {
+  if (c.number <= s.latest.number) return decision<event>{};
+  draft d{.s = s, .ctx = ctx};
+  d.add(rating_noted{.seller = balance::seller_of(ctx.self), .latest = c});
+  // A new record may belong to an account that is deleted already, whose erasure then closes it.
+  if (s.version == 0 || (s.phase == phase::closed && kept_until(d.s) < kept_until(s)))
+    d.add_effect(deletion::repeat_erasure(d.s.seller));
+  return follow_up(std::move(d));
+}
+
+result<decision<event>> handle(const state& s, const proceed&, const context& ctx) {
+  return follow_up({.s = s, .ctx = ctx});
+}
+
+result<decision<event>> handle(const state& s, const provide& c, const context& ctx) {
+  const auto seller = balance::seller_of(ctx.self);
+  if (ctx.caller != seller) return entity_not_found();
+  TRY_VOID(check_identity(c.tax_data, ctx.now));
+  TRY_VOID(table.next(s.phase, c, role::seller));
+  draft d{.s = s, .ctx = ctx};
+  end_hold(d);
+  if (s.tax_data.unmarked() != c.tax_data)
+    d.add(provided{.seller = seller,
+                   .tax_data = c.tax_data,
+                   .is_outside_eu = member_states_of(c.tax_data).empty()});
+  return std::move(d.made);
+}
+
+/// The data is needed also after a successful appeal, so the 60 days start again.
+result<decision<event>> handle(const state& s, const restriction::lift&, const context& ctx) {
+  if (s.phase != phase::held || ctx.caller != s.statement) return decision<event>{};
+  draft d{.s = s, .ctx = ctx};
+  end_hold(d);
+  d.add(requested{ctx.now + step_interval});
+  return follow_up(std::move(d));
+}
+
+/// A deleted person can no longer end a hold, and the directive accepts a closed account instead.
+result<decision<event>> handle(const state& s, const erase_person&, const context& ctx) {
+  draft d{.s = s, .ctx = ctx};
+  end_hold(d);
+  if (s.phase != phase::closed) d.add(closed{});
+  return std::move(d.made);
+}
+
+}  // namespace
+
+RESALEHUB_SENDERS(sent<provide>{sent_by::person}, sent<note_rating>{sent_by::entity<balance_id>},
+                  sent<restriction::lift>{sent_by::entity<restriction::restriction_id>},
+                  sent<proceed, erase_person>{sent_by::self})
+
+RESALEHUB_DECIDE_BY_HANDLE()
+
+// -- ask, show, index, feed -----------------------------------------------------------------------
+
+view view_of(const state& s, const entity_id& viewer) {
+  const auto until = kept_until(s);
+  view shown{.status = s.phase,
+             .tax_data = {},
+             .has_data = has_data(s),
+             .is_outside_eu = s.is_outside_eu,
+             .reported_years = {},
+             .reminders = s.reminders,
+             .deadline_at = deadline_of(s),
+             .kept_until = until > instant{} ? std::optional{until} : std::nullopt};
+  if (has_data(s) && viewer == s.seller) shown.tax_data = s.tax_data.unmarked();
+  for (const auto& one : s.latest.rating.years)
+    if (is_reported(s, one)) shown.reported_years.push_back(one.year);
+  return shown;
+}
+
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
+  const auto seller = balance::seller_of(ctx.self);
+  if (ctx.caller != seller && ctx.caller != staff_caller) return entity_not_found();
+  const bool shows_data = std::holds_alternative<read_for_report>(q);
+  return reply_value{view_of(s, shows_data ? static_cast<entity_id>(seller) : ctx.caller)};
+}
+
+void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  for (const auto& one : s.latest.rating.years)
+    rows.push_back({.index = sellers_index(one.year),
+                    .key = row_key::of_id(derive_id(s.seller)),
+                    .value = packed(row_summary{is_reported(s, one), has_data(s)})});
+}
+
+constexpr auto tax_record_events = make_event_types<event_data>({
+    {"tax_record.requested",
+     "A seller is near a threshold of the yearly report, and has no tax data."},
+    {"tax_record.reminded", "The seller's tax data is still missing."},
+    {"tax_record.payouts_held", "The payouts of a seller wait for their tax data."},
+    {"tax_record.payouts_released", "The payouts no longer wait for the tax data."},
+});
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  const bool is_released = std::holds_alternative<payouts_released>(e);
+  const event_data data{.seller_id = s.seller,
+                        .deadline_at = is_released ? std::nullopt : deadline_of(s)};
+  const auto add = [&](event_name<event_data> type) { feed.add(type, data, {s.seller}); };
+  if (std::holds_alternative<requested>(e)) add(tax_record_events["tax_record.requested"]);
+  if (std::holds_alternative<reminded>(e)) add(tax_record_events["tax_record.reminded"]);
+  if (std::holds_alternative<payouts_held>(e)) add(tax_record_events["tax_record.payouts_held"]);
+  if (is_released) add(tax_record_events["tax_record.payouts_released"]);
+}
+
+std::vector<user_id> data_owners(const state&) { return {}; }
+
+RESALEHUB_ENTITY_KIND("tax_record", .transitions = table.describe(),
+                      .event_types = describe_events(tax_record_events), .hidden = {"tax_data"},
+                      .personal_data = personal_data_use::exported_view,
+                      .indexes = {{"tax_sellers", row_slot::id_ends_key}})
+
+}  // namespace resalehub::tax_record

@@ -1,0 +1,35 @@
+#pragma once
+/// The figures of the yearly report on sellers as the API shows them, and the report as a CSV file
+/// (docs/market/seller-report.md). Used on the request's loop.
+
+#include <optional>
+#include <vector>
+
+#include "actors/money/balance.hpp"
+#include "gateway/api/shared/download.hpp"
+
+namespace resalehub::seller_report {
+
+struct period_figures {
+  std::int64_t sales = 0;
+  money consideration;
+  money fees;
+};
+/// A seller's sales of one year in one currency.
+struct year_figures {
+  std::int64_t year = 0;
+  period_figures total;
+  std::vector<period_figures> quarters;  ///< four
+};
+RESALEHUB_DESCRIBE(period_figures, sales, consideration, fees)
+RESALEHUB_DESCRIBE(year_figures, year, total, quarters)
+
+/// Returns the figures of one year or of all, the latest year first.
+std::vector<year_figures> figures_of(const balance::sales_view& sales,
+                                     std::optional<std::int64_t> year = {});
+
+/// Returns the file with all reported sellers of the year, or with the part of one. The caller
+/// must have checked the client's right to it.
+download report_file(std::int64_t year, std::optional<user_id> only = {});
+
+}  // namespace resalehub::seller_report
