@@ -3,6 +3,8 @@ import '../ui/account.css';
 
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 
+import { useTaxRecord } from '../accounting/tax_record';
+import { KeptByLaw } from '../accounting/tax_retention';
 import { api, bodyOf, Problem } from '../api/client';
 import { reloadAccountData, vacationQuery } from '../api/queries';
 import { formatDate } from '../texts/format';
@@ -46,6 +48,7 @@ function Export() {
 function Deletion() {
   const t = useTexts().yourData;
   const client = useQueryClient();
+  const taxRecord = useTaxRecord();
   const queryKey = ['deletion'];
   const query = useQuery({ queryKey, queryFn: () => bodyOf(api.GET('/v1/me/deletion')) });
   async function toggle() {
@@ -66,6 +69,7 @@ function Deletion() {
           <Form submit={due_at ? t.keep : t.delete} isSecondary={!due_at} onSubmit={toggle}>
             <p role="status">{due_at ? <strong>{t.scheduled({ date: formatDate(due_at) })}</strong> : t.erased}</p>
             <p className="quiet">{due_at ? t.meanwhile : `${t.kept} ${t.grace}`}</p>
+            <KeptByLaw taxDataUntil={taxRecord?.kept_until} />
             {!due_at && <Checkbox required>{t.understood}</Checkbox>}
           </Form>
         )}

@@ -2,16 +2,18 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link, useParams, useSearchParams } from 'react-router-dom';
 
+import { KeptByLaw } from '../accounting/tax_retention';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { legalQuery, legalTextQuery, useConsents } from '../ui/legal';
 import { LegalText } from '../ui/legal_text';
 import { Load, Page } from '../ui/page';
 import { textsByLanguage } from './legal_languages';
-import { languageOf, translate } from './storefront';
+import { languageOf, translate, useStorefront } from './storefront';
 
 export default function Legal() {
-  const t = useTexts().legal;
+  const { legal: t, yourData } = useTexts();
+  const { seller_report, invoices } = useStorefront().duties;
   const name = useParams().name!;
   const [address] = useSearchParams();
   const query = useQuery(legalTextQuery(name, Number(address.get('revision')) || undefined));
@@ -33,6 +35,12 @@ export default function Legal() {
               </p>
               <LegalText text={translate(texts)} language={languageOf(texts) ?? 'en'} />
               {revision > 1 && <Link to={`?revision=${revision - 1}`}>{t.previous}</Link>}
+              {name === 'privacy' && (seller_report.on || invoices.on) && (
+                <section className="legal-text">
+                  <h2>{yourData.keptTitle}</h2>
+                  <KeptByLaw />
+                </section>
+              )}
             </>
           );
         }}

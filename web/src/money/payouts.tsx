@@ -5,12 +5,15 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link, useSearchParams } from 'react-router-dom';
 
+import { OwnTaxRequest } from '../accounting/tax_record';
 import { api, bodyOf } from '../api/client';
 import { orderQuery } from '../api/queries';
 import type { components } from '../api/schema';
+import { useStorefront } from '../market/storefront';
 import { formatDate, formatMoney } from '../texts/format';
 import { useToolTexts } from '../texts/tool_texts';
 import { Icon } from '../ui/icons';
+import { MenuLink } from '../ui/menu_link';
 import { BackLink, Load, Loading, Page } from '../ui/page';
 import { Rows, usePages } from '../ui/rows';
 import { PayoutAccount, payoutTermsQuery } from './payout_account';
@@ -20,11 +23,18 @@ type Schemas = components['schemas'];
 export default function Payouts() {
   const t = useToolTexts();
   const [address] = useSearchParams();
+  const { duties } = useStorefront();
   const showsEarnings = address.get('list') === 'earnings';
   return (
     <Page title={t.payouts.title} width="medium" above={<BackLink to="/sell" name={t.nav.sell} />}>
+      <OwnTaxRequest />
       <Balance />
       <PayoutAccount />
+      <ul className="menu payout-links">
+        <MenuLink to="/sell/statement" name={t.accounting.statement.title} />
+        {duties.invoices.on && <MenuLink to="/account/invoices" name={t.accounting.invoices.title} />}
+        {duties.seller_report.on && <MenuLink to="/sell/tax" name={t.taxRequest.menu} />}
+      </ul>
       <nav className="tabs" aria-label={t.payouts.title}>
         <Link to="/sell/payouts" aria-current={showsEarnings ? undefined : 'page'}>
           {t.payouts.payouts}
