@@ -8,6 +8,7 @@
 
 #include "actors/accounts/access_rights.hpp"
 #include "actors/entity/entity.hpp"
+#include "actors/market/restriction_commands.hpp"
 
 namespace resalehub::user {
 
@@ -47,20 +48,23 @@ RESALEHUB_DESCRIBE_GROUP(privileges, roles, standing, standing_reason)
 struct access_state {
   user::privileges privileges;
   std::map<std::uint64_t, api_key> api_keys;  ///< by number; at most one is for support
+  std::optional<restriction::restriction_id> restriction_id = {};  ///< of the present standing
+  static constexpr std::string_view packed_only_if_set[] = {"restriction_id"};
 };
-RESALEHUB_DESCRIBE(access_state, privileges, api_keys)
+RESALEHUB_DESCRIBE(access_state, privileges, api_keys, restriction_id)
 
 // -- commands -------------------------------------------------------------------------------------
 
 struct set_roles {  ///< Sent by staff. The reply is the `view`.
   std::vector<staff_role> roles;
 };
-/// Sent by staff or a moderation case. The reply is the `view`. A ban ends all sessions and keys.
-/// An account with a role cannot be restricted, so that a moderator cannot lock out the
-/// administrators.
+/// Sent by staff, a moderation case, or the present restriction after a successful appeal. The
+/// reply is the `view`. A ban ends all sessions and keys. An account with a role cannot be
+/// restricted, so that a moderator cannot lock out the administrators.
 struct set_standing {
   account_standing standing;
   std::optional<restriction_reason> reason = {};
+  std::optional<restriction::statement> statement = {};  ///< issued if the standing changes
 };
 struct open_support_access {  ///< Sent by staff. The reply is an encoded `key_grant`.
   staff_session support;
@@ -85,7 +89,7 @@ struct note_key_use {  ///< Sent by the gateway. The reply is empty.
 };
 struct check_standing {};  ///< Sent by a checkout. The reply is empty, or account_suspended.
 RESALEHUB_DESCRIBE(set_roles, roles)
-RESALEHUB_DESCRIBE(set_standing, standing, reason)
+RESALEHUB_DESCRIBE(set_standing, standing, reason, statement)
 RESALEHUB_DESCRIBE(open_support_access, support)
 RESALEHUB_DESCRIBE(create_key, name, scopes)
 RESALEHUB_DESCRIBE(edit_key, key, name, scopes)
@@ -104,6 +108,7 @@ struct roles_set {
 struct standing_set {
   account_standing standing;
   std::optional<restriction_reason> reason;
+  std::optional<restriction::restriction_id> restriction_id = {};
   static constexpr bool changes_access = true;
   static constexpr std::string_view audit_action = "user.standing_set";
   std::string audit_detail() const;
@@ -127,7 +132,7 @@ struct key_used {
   instant at;
 };
 RESALEHUB_DESCRIBE(roles_set, roles)
-RESALEHUB_DESCRIBE(standing_set, standing, reason)
+RESALEHUB_DESCRIBE(standing_set, standing, reason, restriction_id)
 RESALEHUB_DESCRIBE(key_saved, number, key, is_new)
 RESALEHUB_DESCRIBE(key_revoked, number)
 RESALEHUB_DESCRIBE(key_used, number, at)

@@ -4,6 +4,7 @@
 #include "actors/accounts/owned_ids.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
+#include "actors/entity/staff_list.hpp"
 
 namespace resalehub::user {
 namespace {
@@ -19,6 +20,14 @@ problem staff_account_problem() {
 send report_standing(const state& s, const entity_id& receiver, bool restricted) {
   return send_to<std::variant<standing_notice>>(
       receiver, standing_notice{.user = s.id, .number = s.version, .is_restricted = restricted});
+}
+
+/// A case does not lift a ban, and an appeal lifts only the restriction that it is about.
+bool may_change_standing(const state& s, const context& ctx) {
+  if (ctx.is_from(sent_by::entity<restriction::restriction_id>))
+    return s.access.restriction_id == restriction::restriction_id{ctx.caller};
+  return ctx.is_from(sent_by::staff_or_operator) ||
+         s.access.privileges.standing != account_standing::banned;
 }
 
 /// Returns null if the key is unknown, is for support, or the caller is not its owner.
@@ -79,10 +88,8 @@ result<decision<event>> handle(const state& s, const set_roles& c, const context
 }
 
 result<decision<event>> handle(const state& s, const set_standing& c, const context& ctx) {
-  const auto before = s.access.privileges.standing;
-  const bool case_would_lift_ban =
-      !ctx.is_from(sent_by::staff_or_operator) && before == account_standing::banned;
-  if (c.standing == before || case_would_lift_ban) return decision<event>{};
+  if (c.standing == s.access.privileges.standing || !may_change_standing(s, ctx))
+    return decision<event>{};
   if (!s.access.privileges.roles.empty()) return staff_account_problem();
   std::vector<entity_id> receivers;
   for (const auto kind :
@@ -91,7 +98,13 @@ result<decision<event>> handle(const state& s, const set_standing& c, const cont
   if (s.cart) receivers.emplace_back(*s.cart);
   if (s.is_seller && ctx.format >= 6)
     receivers.emplace_back(payout_account_id{s.id.slot, s.id.unique});
-  decision<event> d{.events = {standing_set{.standing = c.standing, .reason = c.reason}}};
+  decision<event> d;
+  standing_set e{.standing = c.standing, .reason = c.reason};
+  if (const auto& earlier = s.access.restriction_id)
+    d.effects.emplace_back(restriction::report_phase(*earlier, s.id, restriction::phase::ended));
+  if (c.statement && c.standing != account_standing::good && has_notices(ctx.format))
+    e.restriction_id = restriction::impose(s.id, *c.statement, ctx, d.effects);
+  d.events.emplace_back(e);
   for (const auto& receiver : receivers)
     d.effects.emplace_back(report_standing(s, receiver, c.standing != account_standing::good));
   if (has_order_refunds(ctx.format))
@@ -186,6 +199,7 @@ void apply_event(state& s, const roles_set& e) { s.access.privileges.roles = e.r
 void apply_event(state& s, const standing_set& e) {
   s.access.privileges.standing = e.standing;
   s.access.privileges.standing_reason = e.reason;
+  s.access.restriction_id = e.restriction_id;
   if (e.standing != account_standing::banned) return;
   s.sessions.clear();
   s.access.api_keys.clear();
@@ -231,6 +245,7 @@ result<reply_value> answer_query(const state& s, const list_keys&, const context
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  staff_list::add_rows(s, rows);
   if (s.access.privileges.roles.empty() && !is_restricted(s)) return;
   rows.push_back({.index = std::string{is_restricted(s) ? restricted_index : staff_index},
                   .key = row_key::newest_first(s.created_at, s.id),

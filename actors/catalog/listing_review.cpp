@@ -21,7 +21,8 @@ partial<details> take_texts(partial<details>& changes, const details& current) {
   partial<details> texts;
   changes.for_each_present([&](auto member, std::uint64_t bit) {
     const bool is_text = member.name == "title" || member.name == "description" ||
-                         member.name == "location" || (member.name == "fields" && has_field_texts);
+                         member.name == "location" || member.name == "product_safety" ||
+                         (member.name == "fields" && has_field_texts);
     if (!is_text) return;
     std::swap(member.of(&texts.values), member.of(&changes.values));
     texts.present |= bit;
@@ -44,6 +45,7 @@ std::vector<event> approval_events(const state& s, instant now) {
 std::string moderated_text(const details& of) {
   auto all = of.title.value + '\n' + of.description.value;
   if (of.location) all += '\n' + of.location->place.value;
+  if (of.product_safety) all += safety_texts(*of.product_safety);
   return all + texts_in_fields(of);
 }
 

@@ -8,6 +8,7 @@
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/restriction_commands.hpp"
 #include "base/json.hpp"
 
 namespace resalehub::inbox {
@@ -55,6 +56,7 @@ RESALEHUB_APPLY_BY_EVENT()
 
 namespace {
 
+using messaging::attempt;
 using messaging::notice;
 using messaging::outgoing_message;
 
@@ -77,14 +79,27 @@ user_id owner_of(const context& ctx) { return {ctx.self.slot, ctx.self.unique}; 
 
 using draft = decision_draft<state, event, apply>;
 
+bool is_about_restriction(const notice& one) { return one.name.starts_with("restriction."); }
+
+/// The law prescribes these notices, so they reach the list and the mailbox at once, whatever the
+/// person has chosen.
+bool is_prescribed(const notice& one) {
+  return is_about_restriction(one) || one.name == "order.withdrawal_confirmed";
+}
+
 std::string_view topic_of(const notice& one) {
+  if (is_about_restriction(one)) return "account";
   const auto* rule = find_notification_rule(one.name);
   return rule != nullptr ? rule->topic : std::string_view{};
 }
 
+bool is_wanted(const state& s, const notice& one, channel way) {
+  if (is_prescribed(one) && (way == channel::inbox || way == channel::email)) return true;
+  return wants(s.preferences, topic_of(one), way);
+}
+
 void remove_unwanted(const state& s, channel way, std::vector<notice>& notices) {
-  std::erase_if(notices,
-                [&](const notice& one) { return !wants(s.preferences, topic_of(one), way); });
+  std::erase_if(notices, [&](const notice& one) { return !is_wanted(s, one, way); });
 }
 
 const device* find_device(const state& s, const std::string& endpoint) {
@@ -121,12 +136,6 @@ bool try_count_sms(draft& d) {
   return true;
 }
 
-call_port attempt(outgoing_message message) {
-  auto call = messaging::send_message(std::move(message), "receipt");
-  call.ignored_answer = packed(messaging::receipt{.outcome = messaging::outcome::accepted});
-  return call;
-}
-
 constexpr std::string_view removal_notice = "contact.removed";
 
 /// Warns an address that no longer belongs to the account. It ignores the preferences, because an
@@ -157,7 +166,7 @@ void send_batch(draft& d, channel way, const notice_batch& batch) {
         .recipient = owner_of(d.ctx),
         .time_zone = d.s.contact.time_zone};
     if (way == channel::push) message.keys = find_device(d.s, address)->subscription.keys;
-    if (way == channel::email) {
+    if (way == channel::email && !std::ranges::all_of(batch.notices, is_prescribed)) {
       const auto topic = batch.notices.size() == 1 ? topic_of(batch.notices.front()) : "";
       message.mailing = {.user = owner_of(d.ctx), .topic = std::string{topic}};
     }
@@ -178,27 +187,27 @@ void schedule_held(draft& d, channel way) {
 }
 
 void send_or_hold(draft& d, channel way, const notice& news) {
-  if (!awaits_contact(d.s, way) && next_sending_time(d.s.preferences, way, d.ctx.now) == d.ctx.now)
-    return send_batch(d, way, {.notices = {news}});
+  const bool is_due = (is_prescribed(news) && way == channel::email) ||
+                      next_sending_time(d.s.preferences, way, d.ctx.now) == d.ctx.now;
+  if (is_due && !awaits_contact(d.s, way)) return send_batch(d, way, {.notices = {news}});
   const bool is_first = !d.s.held.contains(way);
   d.add(notice_held{.channel = way, .notice = news});
   if (is_first) schedule_held(d, way);
 }
 
-void notify(draft& d, const feed_event& cause, const notice& news) {
-  const auto topic = topic_of(news);
-  notification row{.id = {d.ctx.self.slot, event_id_of(cause).unique},
+void notify(draft& d, const notice& news, const ulid& unique, instant at) {
+  notification row{.id = {d.ctx.self.slot, unique},
                    .seq = d.s.status.last_seq + 1,
                    .notice = news,
                    .channels = {channel::inbox},
-                   .created_at = cause.at};
+                   .created_at = at};
   for (const auto way : messaging::port_channels) {
-    if (!wants(d.s.preferences, topic, way) || is_blocked(d.s, way)) continue;
+    if (!is_wanted(d.s, news, way) || is_blocked(d.s, way)) continue;
     if (way != channel::email && addresses_of(d.s, way).empty()) continue;
     row.channels.push_back(way);
     send_or_hold(d, way, news);
   }
-  if (!wants(d.s.preferences, topic, channel::inbox)) return;
+  if (!is_wanted(d.s, news, channel::inbox)) return;
   d.add(notified{});
   d.add_effect(store_row{.index = notifications_index(owner_of(d.ctx)),
                          .key = row_key::ascending(row.seq),
@@ -216,11 +225,17 @@ void notify(draft& d, const feed_event& cause, const notice& news) {
 
 result<done> handle(draft& d, const receive_events& c) {
   for (const auto& one : c.events) {
-    if (const auto news = notice_of(one, owner_of(d.ctx), d.ctx.parts)) notify(d, one, *news);
+    if (const auto news = notice_of(one, owner_of(d.ctx), d.ctx.parts))
+      notify(d, *news, event_id_of(one).unique, one.at);
     // Any device may belong to somebody who knew the old password.
     if (one.type == "user.password_changed" || one.type == "user.password_reset")
       while (!d.s.devices.empty()) d.add(device_removed{d.s.devices.back().id});
   }
+  return done{};
+}
+
+result<done> handle(draft& d, const post_notice& c) {
+  notify(d, c.notice, derive_ulid("notice", to_text(d.ctx.caller), c.notice.name), d.ctx.now);
   return done{};
 }
 
@@ -237,20 +252,17 @@ result<done> handle(draft& d, const send_held& c) {
 result<done> handle(draft& d, const receive_answer& c) {
   messaging::receipt receipt{};
   if (c.refused || !unpack(c.value, receipt) || !receipt.returned) return done{};
-  auto& message = *receipt.returned;
+  const auto& message = *receipt.returned;
   if (receipt.outcome == messaging::outcome::gone) {
     if (const auto* ended = find_device(d.s, message.to)) d.add(device_removed{ended->id});
     if (message.to == d.s.contact.email) change_mail_status(d, mail_status::bounced);
   }
-  if (receipt.outcome != messaging::outcome::failed) return done{};
-  const milliseconds backoff = std::chrono::seconds{2} * (1 << (2 * message.failed_attempts));
-  const auto pause = std::max(backoff, std::min(receipt.retry_after_ms, requested_pause_max));
-  ++message.failed_attempts;
-  if (message.failed_attempts >= attempts_max || d.s.retries >= retries_max) return done{};
+  const auto next = messaging::plan_next_attempt(receipt);
+  if (!next || d.s.retries >= retries_max) return done{};
   d.add(retry_scheduled{});
   d.add_effect(set_timer_at<command>(to_text(message.id),
-                                     after_quiet_hours(d.s.preferences, d.ctx.now + pause),
-                                     retry_message{message}));
+                                     after_quiet_hours(d.s.preferences, d.ctx.now + next->pause),
+                                     retry_message{next->message}));
   return done{};
 }
 
@@ -356,6 +368,7 @@ result<done> handle(draft& d, const erase_person&) {
 
 entity_id expected_sender(const command& c, const context& ctx) {
   if (std::holds_alternative<set_mail_status>(c)) return operator_caller;
+  if (std::holds_alternative<post_notice>(c)) return ctx.caller;
   if (std::holds_alternative<receive_events>(c)) return event_log_of(owner_of(ctx));
   if (std::holds_alternative<send_held>(c) || std::holds_alternative<retry_message>(c) ||
       std::holds_alternative<receive_answer>(c) || std::holds_alternative<erase_person>(c))
@@ -368,6 +381,7 @@ entity_id expected_sender(const command& c, const context& ctx) {
 RESALEHUB_SENDERS(sent<update_contact, mark_read, set_preferences, stop_emails, add_device,
                        remove_device, resume_emails>{sent_by::person},
                   sent<set_mail_status>{sent_by::operator_},
+                  sent<post_notice>{sent_by::entity<restriction::restriction_id>},
                   sent<receive_events>{sent_by::entity<event_log_id>},
                   sent<send_held, retry_message, receive_answer, erase_person>{sent_by::self})
 

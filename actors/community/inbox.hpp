@@ -4,12 +4,15 @@
 /// messaging ports or holds it for the end of the quiet hours or for the digest. So there is one
 /// message for each event and channel.
 
+#include "actors/community/message_retry.hpp"
 #include "actors/community/notification_preferences.hpp"
 #include "actors/ports/event_rows.hpp"
 
 namespace resalehub::inbox {
 
+using messaging::attempts_max;
 using messaging::channel;
+using messaging::requested_pause_max;
 using messaging::update_contact;
 using notification_id = id<kind_prefix{"ntf"}.packed>;
 using device_id = id<kind_prefix{"dev"}.packed>;
@@ -20,10 +23,6 @@ inline constexpr std::size_t read_marks_max = 20;
 inline constexpr std::uint64_t sms_per_day_max = 10;
 /// Number of messages that may wait for another attempt. Further failed ones are dropped.
 inline constexpr std::uint64_t retries_max = 1'000;
-/// The pauses between the attempts are 2 s, 8 s, 32 s and so on: two days in total.
-inline constexpr std::uint32_t attempts_max = 10;
-/// The longest pause before the next attempt that a provider can ask for.
-inline constexpr milliseconds requested_pause_max = std::chrono::days{1};
 
 /// Returns the index of a person's packed `notification`s, by `seq`.
 std::string notifications_index(const user_id& user);
@@ -120,6 +119,10 @@ struct add_device {
 struct remove_device {  ///< Sent by the user.
   device_id id;
 };
+/// Sent by a restriction, because public events cannot carry the personal text of its reasons.
+struct post_notice {
+  messaging::notice notice;
+};
 struct send_held {  ///< Sent by a timer.
   inbox::channel channel;
 };
@@ -132,6 +135,7 @@ RESALEHUB_DESCRIBE(stop_emails, topic)
 RESALEHUB_DESCRIBE(set_mail_status, email, status)
 RESALEHUB_DESCRIBE(add_device, subscription)
 RESALEHUB_DESCRIBE(remove_device, id)
+RESALEHUB_DESCRIBE(post_notice, notice)
 RESALEHUB_DESCRIBE(send_held, channel)
 RESALEHUB_DESCRIBE(retry_message, message)
 
@@ -209,11 +213,11 @@ RESALEHUB_DESCRIBE(unread_view, unread)
 
 RESALEHUB_PROTOCOL(
     messaging::inbox_id, void,
-    command_list<
-        client_reply<unread_view, mark_read>, client_reply<preferences, set_preferences>,
-        client_reply<device_view, add_device>,
-        no_reply<receive_events, update_contact, stop_emails, remove_device, send_held,
-                 retry_message, receive_answer, erase_person, set_mail_status, resume_emails>>,
+    command_list<client_reply<unread_view, mark_read>, client_reply<preferences, set_preferences>,
+                 client_reply<device_view, add_device>,
+                 no_reply<receive_events, update_contact, stop_emails, remove_device, send_held,
+                          retry_message, receive_answer, erase_person, set_mail_status,
+                          resume_emails, post_notice>>,
     query_list<internal_reply<overview, read>>)
 
 }  // namespace resalehub::inbox

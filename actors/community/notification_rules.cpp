@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/catalog/saved_searches.hpp"
+#include "actors/market/restriction_commands.hpp"
 #include "actors/trade/room_commands.hpp"
 #include "base/json.hpp"
 
@@ -52,6 +53,8 @@ constexpr notification_rule rules[] = {
     {"order.chargeback_opened", audience::seller, "payments", "/orders/{id}"},
     {"order.inquiry_opened", audience::seller, "payments", "/orders/{id}"},
     {"order.return_requested", audience::seller, "orders", "/orders/{id}"},
+    {"order.withdrawn", audience::seller, "orders", "/orders/{id}"},
+    {"order.withdrawal_confirmed", audience::buyer, "orders", "/orders/{id}"},
     {"order.return_rejected", audience::counterparty, "orders", "/orders/{id}"},
     {"order.return_approved", audience::counterparty, "orders", "/orders/{id}"},
     {"order.return_cancelled", audience::counterparty, "orders", "/orders/{id}"},
@@ -79,6 +82,10 @@ constexpr notification_rule rules[] = {
     {"dispute.appealed", audience::counterparty, "disputes", "/disputes/{id}"},
     {"dispute.closed", audience::counterparty, "updates", "/disputes/{id}"},
     {"dispute.withdrawn", audience::counterparty, "disputes", "/disputes/{id}"},
+    {"dispute.question_asked", audience::everybody, "disputes", "/disputes/{id}"},
+    {"staff.dispute_escalated", audience::everybody, "disputes", "/staff/disputes/{dispute_id}"},
+    {"staff.dispute_answered", audience::everybody, "disputes", "/staff/disputes/{dispute_id}"},
+    {"staff.approval_requested", audience::everybody, "support", "/staff/approvals"},
     {"review.requested", audience::everybody, "reviews", "/orders/{order_id}"},
     {"review.published", audience::counterparty, "reviews", "/orders/{order_id}"},
     {"review.replied", audience::counterparty, "reviews", "/orders/{order_id}"},
@@ -109,9 +116,13 @@ constexpr notification_rule rules[] = {
     {"balance.written_off", audience::seller, "payouts", "/sell/payouts"},
     {"payout_account.link_created", audience::seller, "payouts", "/sell/payouts"},
     {"payout_account.updated", audience::seller, "payouts", "/sell/payouts"},
+    {"tax_record.requested", audience::seller, "payouts", "/sell/tax"},
+    {"tax_record.reminded", audience::seller, "payouts", "/sell/tax"},
+    {"tax_record.payouts_released", audience::seller, "payouts", "/sell/tax"},
     {"question.approved", audience::seller, "questions", "/listings/{listing_id}"},
     {"question.answered", audience::buyer, "questions", "/listings/{listing_id}"},
     {"case.decided", audience::everybody, "support", "/cases/{id}"},
+    {"report.decided", audience::everybody, "support", "/support"},
     {"support_ticket.answered", audience::everybody, "support", "/support/{id}"},
     {"room.unread", audience::everybody, "chat", "/messages/{id}"},
     {"user.password_reset", audience::everybody, "account", "/account/security"},
@@ -141,9 +152,12 @@ struct event_subject {
   std::optional<user_id> author_id;  ///< of a question
   std::optional<instant> expires_at;
   std::optional<bool> follows_decision;
+  std::optional<restriction::restriction_id> restriction_id;
+  std::optional<resalehub::dispute_id> dispute_id;
 };
 RESALEHUB_DESCRIBE(event_subject, seller_id, by, checkout_id, order_id, listing_id, saved_search_id,
-                   quantity, buyer_id, author_id, expires_at, follows_decision)
+                   quantity, buyer_id, author_id, expires_at, follows_decision, restriction_id,
+                   dispute_id)
 
 bool is_in_audience(audience to, const event_subject& subject, const user_id& account) {
   const bool is_seller = subject.seller_id == account;
@@ -217,6 +231,8 @@ std::optional<messaging::notice> notice_of(const feed_event& event, const user_i
   if (!subject || !values || !is_in_audience(rule->to, *subject, account)) return std::nullopt;
   // The notice about the decision has said the outcome already.
   if (subject->follows_decision.value_or(false)) return std::nullopt;
+  // The restriction sends its own notice, with the reasons.
+  if (subject->restriction_id) return std::nullopt;
   derive_values(*values, event.type, *subject, account);
   // Events are JSON before data format 7, in which an offer opens no room.
   const bool is_packed = !is_json_object(event.data);

@@ -6,6 +6,8 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/active_settings.hpp"
+#include "actors/staff/case_reasons.hpp"
 #include "actors/staff/rule_matcher.hpp"
 
 namespace resalehub::moderation_case {
@@ -54,7 +56,17 @@ constexpr milliseconds head_start_per_point{600'000};
 
 case_id id_of(const state& s) { return moderation::case_of(s.content.entity, s.content.item); }
 bool is_open(const state& s) { return s.phase == phase::queued || s.phase == phase::appealed; }
-std::uint64_t score_of(const state& s) { return s.rules.size() + s.reports.size(); }
+std::uint64_t waiting_notices(const state& s) {
+  return static_cast<std::uint64_t>(std::ranges::count_if(
+      s.waiting, [](const entity_id& one) { return notice_id::has_same_kind(one); }));
+}
+std::uint64_t score_of(const state& s) {
+  return s.rules.size() + s.reports.size() + waiting_notices(s);
+}
+
+bool gives_reasons(const context& ctx) {
+  return has_notices(ctx.format) && ctx.settings && ctx.settings->duties().notices.on;
+}
 
 bool is_staff(const state& s, const entity_id& caller) {
   return s.phase != phase::absent && sent_by::staff.includes(caller);
@@ -92,7 +104,7 @@ std::optional<instant> appeal_deadline(const state& s) {
   if (!s.first_ruling || s.appeal_text) return std::nullopt;
   const auto chosen = s.first_ruling->body.decision;
   if (chosen == outcome::approve || chosen == outcome::request_changes) return std::nullopt;
-  return s.first_ruling->at + appeal_period;
+  return s.first_ruling->at + (s.restriction_id ? restriction::complaint_period : appeal_period);
 }
 
 // -- decide ---------------------------------------------------------------------------------------
@@ -105,12 +117,42 @@ void send_verdict(const state& s, content_status status, decision<event>& d) {
       send_to<std::variant<moderation::verdict>>(s.content.entity, given, "verdict"));
 }
 
-send suspend_author(const state& s, policy why) {
+send suspend_author(const state& s, const decide_& c, const context& ctx) {
+  const auto why = c.body.policy_ref.value_or(policy::other);
   const auto reason = enum_from_name<user::restriction_reason>(name_of(why));
-  return send_to<user::command>(
-      s.content.author,
-      user::set_standing{.standing = account_standing::suspended,
-                         .reason = reason.value_or(user::restriction_reason::other)});
+  user::set_standing change{.standing = account_standing::suspended,
+                            .reason = reason.value_or(user::restriction_reason::other)};
+  if (gives_reasons(ctx)) {
+    change.statement = statement_of_ruling(s, c);
+    change.statement->measure = restriction::measure::account_suspended;
+    change.statement->content.reset();
+  }
+  return send_to<user::command>(s.content.author, change);
+}
+
+void impose_restriction(const user_id& author, const restriction::statement& reasons,
+                        const context& ctx, decision<event>& d) {
+  d.events.push_back(restriction_imposed{restriction::impose(author, reasons, ctx, d.effects)});
+}
+
+void advance_restriction(const state& s, restriction::phase to,
+                         const std::optional<explanation>& text, decision<event>& d) {
+  if (s.restriction_id)
+    d.effects.push_back(restriction::report_phase(*s.restriction_id, s.content.author, to, text));
+}
+
+send answer_notice(const entity_id& notice, report_outcome result) {
+  return send_to<std::variant<notice_decision>>(notice, notice_decision{result});
+}
+
+void answer_reporters(const state& s, report_outcome result, decision<event>& d) {
+  if (s.waiting.empty()) return;
+  reporters_answered e{.people = {}, .outcome = result};
+  for (const auto& one : s.waiting) {
+    if (notice_id::has_same_kind(one)) d.effects.push_back(answer_notice(one, result));
+    else e.people.emplace_back(one);
+  }
+  d.events.push_back(std::move(e));
 }
 
 /// Returns true if a later submission or a decision to hide the content has overtaken this one.
@@ -128,6 +170,7 @@ bool has_other_content(const state& s, const moderation::submission& seen) {
 void enqueue(const state& s, const moderation::submission& seen, const context& ctx,
              decision<event>& d) {
   d.events.push_back(queued{.submission = seen, .at = ctx.now});
+  if (s.phase != phase::overturned) advance_restriction(s, restriction::phase::ended, {}, d);
   // An erasure by a node with format 5 would miss the row.
   if (s.phase != phase::queued || !has_other_content(s, seen) || ctx.format < 6) return;
   const earlier_content replaced{.text = s.content.text.unmarked(),
@@ -143,7 +186,10 @@ decision_result handle(const state& s, const moderation::submission& c, const co
   decision<event> d;
   if (is_outdated(s, c)) return d;
   enqueue(s, c, ctx, d);
-  if (c.standing.status == content_status::rejected) d.events.push_back(auto_blocked{ctx.now});
+  if (c.standing.status != content_status::rejected) return d;
+  if (gives_reasons(ctx)) impose_restriction(c.content.author, statement_of_block(c), ctx, d);
+  d.events.push_back(auto_blocked{ctx.now});
+  answer_reporters(s, report_outcome::removed, d);
   return d;
 }
 
@@ -160,6 +206,50 @@ decision_result handle(const state& s, const report& c, const context& ctx) {
   reported e{c.complaint};
   if (s.reports.size() >= first_reports_max) e.complaint.note.reset();
   d.events.push_back(std::move(e));
+  if (gives_reasons(ctx) && s.waiting.size() < waiting_max)
+    d.events.push_back(decision_awaited{ctx.caller});
+  return d;
+}
+
+/// Opens the case with the later of its own content and `seen`, unless it is open. Returns false if
+/// the case has hidden the content or has ended.
+bool try_open(const state& s, const std::optional<moderation::submission>& seen, const context& ctx,
+              decision<event>& d) {
+  if (seen && !is_outdated(s, *seen)) {
+    if (!is_open(s) || has_other_content(s, *seen)) enqueue(s, *seen, ctx, d);
+    return true;
+  }
+  if (s.phase == phase::queued) return true;
+  if (s.phase == phase::absent || s.phase == phase::closed || !s.standing.is_public()) return false;
+  if (!is_open(s)) enqueue(s, {.content = s.content, .standing = s.standing}, ctx, d);
+  return true;
+}
+
+decision_result handle(const state& s, const await_decision& c, const context& ctx) {
+  decision<event> d;
+  if (std::ranges::count(s.waiting, ctx.caller) > 0) return d;
+  if (s.waiting.size() >= waiting_max)
+    return problem{code::limit_exceeded, "too many reports wait for this case"};
+  if (try_open(s, c.seen, ctx, d)) d.events.push_back(decision_awaited{ctx.caller});
+  else
+    d.effects.push_back(answer_notice(
+        ctx.caller, s.phase == phase::closed ? report_outcome::gone : report_outcome::removed));
+  return d;
+}
+
+lease_changed lease_for(const claim& c, const context& ctx) {
+  return {case_lease{.moderator_id = c.by.id, .until = ctx.now + c.lease_ms}};
+}
+
+decision_result handle(const state& s, const take_up& c, const context& ctx) {
+  decision<event> d;
+  if (!try_open(s, c.seen, ctx, d))
+    return problem{code::invalid_transition, "this content is hidden already"};
+  const auto claimed =
+      is_open(s) ? assignment_of(s)
+                 : assignment{.author = c.seen.content.author, .decided_by = {}, .lease = {}};
+  TRY_VOID(check_claim(claimed, c.claim.by, ctx.now));
+  d.events.push_back(lease_for(c.claim, ctx));
   return d;
 }
 
@@ -167,8 +257,7 @@ decision_result handle(const state& s, const claim& c, const context& ctx) {
   if (!is_staff(s, ctx.caller)) return entity_not_found();
   TRY_VOID(table.next(s.phase, c, role::staff));
   TRY_VOID(check_claim(assignment_of(s), c.by, ctx.now));
-  return decision<event>{.events = {lease_changed{
-                             case_lease{.moderator_id = c.by.id, .until = ctx.now + c.lease_ms}}}};
+  return decision<event>{.events = {lease_for(c, ctx)}};
 }
 
 decision_result handle(const state& s, const release& c, const context& ctx) {
@@ -188,24 +277,42 @@ decision_result handle(const state& s, const decide_& c, const context& ctx) {
     return invalid_field("/decision", code::validation_failed, "must be one of allowed_decisions");
   if (chosen != outcome::approve && !c.body.policy_ref)
     return invalid_field("/policy_ref", code::validation_failed, "is required for this decision");
+  TRY_VOID(restriction::check_ground(c.body.ground, c.body.reference));
+  // A node with format 6 would drop the two fields.
+  if (c.body.ground || c.body.reference) TRY_VOID(require_format(ctx.format, 7));
   const ruling made{.body = c.body, .moderator_id = c.by, .at = ctx.now};
   const bool is_appeal = s.phase == phase::appealed;
-  if (is_appeal && chosen == outcome::reject) return decision<event>{.events = {upheld{made}}};
-  decision<event> d{.events = {is_appeal ? event{overturned{made}} : event{decided{made}}}};
-  if (status_after(chosen) != s.standing.status && !s.verdict_under_way)
-    send_verdict(s, status_after(chosen), d);
-  if (chosen == outcome::suspend)
-    d.effects.push_back(suspend_author(s, c.body.policy_ref.value_or(policy::other)));
+  const bool upholds = is_appeal && chosen == outcome::reject;
+  const auto status = upholds ? s.standing.status : status_after(chosen);
+  const bool hides = status != content_status::approved;
+  decision<event> d;
+  if (is_appeal) {
+    d.events.push_back(upholds ? event{upheld{made}} : event{overturned{made}});
+    advance_restriction(s, upholds ? restriction::phase::upheld : restriction::phase::reversed,
+                        c.body.note, d);
+  } else {
+    if (hides && gives_reasons(ctx))
+      impose_restriction(s.content.author, statement_of_ruling(s, c), ctx, d);
+    d.events.push_back(decided{made});
+  }
+  if (status != s.standing.status && !s.verdict_under_way) send_verdict(s, status, d);
+  if (chosen == outcome::suspend) d.effects.push_back(suspend_author(s, c, ctx));
+  answer_reporters(s, hides ? report_outcome::removed : report_outcome::kept, d);
   return d;
 }
 
+/// The restriction has checked the deadline of the appeal that it passes on.
 decision_result handle(const state& s, const appeal& c, const context& ctx) {
-  if (!is_informed_author(s, ctx.caller)) return entity_not_found();
+  const bool is_passed_on = s.restriction_id && ctx.caller == *s.restriction_id;
+  if (!is_passed_on && !is_informed_author(s, ctx.caller)) return entity_not_found();
   if (s.appeal_text == c.body.text && s.phase == phase::appealed) return decision<event>{};
   TRY_VOID(table.next(s.phase, c, role::owner));
-  if (const auto deadline = appeal_deadline(s); !deadline || ctx.now > *deadline)
+  const auto deadline = appeal_deadline(s);
+  if (!deadline || (!is_passed_on && ctx.now > *deadline))
     return invalid_transition_problem(action<appeal>, name_of(s.phase), {});
-  return decision<event>{.events = {appealed{.text = c.body.text, .at = ctx.now}}};
+  decision<event> d{.events = {appealed{.text = c.body.text, .at = ctx.now}}};
+  if (!is_passed_on) advance_restriction(s, restriction::phase::appealed, c.body.text, d);
+  return d;
 }
 
 decision_result handle(const state& s, const receive_answer&, const context&) {
@@ -219,7 +326,9 @@ decision_result handle(const state& s, const receive_answer&, const context&) {
 
 decision_result handle(const state& s, const erase_person& c, const context&) {
   decision<event> d;
-  if (c.person == s.content.author && is_open(s)) d.events.push_back(closed{});
+  if (c.person != s.content.author || !is_open(s)) return d;
+  d.events.push_back(closed{});
+  answer_reporters(s, report_outcome::gone, d);
   return d;
 }
 
@@ -240,6 +349,7 @@ void apply_event(state& s, const queued& e) {
   s.standing = e.submission.standing;
   s.first_ruling = s.appeal_ruling = std::nullopt;
   s.appeal_text.reset();
+  s.restriction_id.reset();
   if (!s.standing.is_public()) s.is_known_to_author = true;
   enter(s, phase::queued, e.at);
 }
@@ -274,11 +384,16 @@ void apply_event(state& s, const overturned& e) {
 void apply_event(state& s, const verdict_sent&) { s.verdict_under_way = s.standing; }
 void apply_event(state& s, const verdict_arrived&) { s.verdict_under_way.reset(); }
 void apply_event(state& s, const closed&) { enter(s, phase::closed, s.changed_at); }
+void apply_event(state& s, const decision_awaited& e) { s.waiting.push_back(e.by); }
+void apply_event(state& s, const reporters_answered&) { s.waiting.clear(); }
+void apply_event(state& s, const restriction_imposed& e) { s.restriction_id = e.id; }
 
 }  // namespace
 
-RESALEHUB_SENDERS(sent<report, appeal>{sent_by::person},
-                  sent<claim, release, decide_>{sent_by::staff},
+RESALEHUB_SENDERS(sent<report>{sent_by::person},
+                  sent<appeal>{sent_by::person | sent_by::entity<restriction::restriction_id>},
+                  sent<await_decision>{sent_by::entity<notice_id>},
+                  sent<claim, release, decide_, take_up>{sent_by::staff},
                   sent<moderation::submission>{sent_by::person | sent_by::any_entity},
                   sent<receive_answer, erase_person>{sent_by::self})
 
@@ -309,7 +424,8 @@ view view_of(const state& s, const entity_id& viewer) {
          .appeal_ruling = s.appeal_ruling,
          .appeal_until = appeal_deadline(s),
          .changed_at = s.changed_at,
-         .version = s.version};
+         .version = s.version,
+         .restriction_id = s.restriction_id};
   if (!is_staff(s, viewer)) {
     if (v.ruling) v.ruling->moderator_id.reset();
     if (v.appeal_ruling) v.appeal_ruling->moderator_id.reset();
@@ -325,6 +441,7 @@ view view_of(const state& s, const entity_id& viewer) {
   v.score = score_of(s);
   v.lease = s.lease;
   v.allowed_decisions = allowed_decisions(s);
+  v.waiting_notices = waiting_notices(s);
   return v;
 }
 
@@ -357,10 +474,19 @@ constexpr auto case_events = make_event_types<event_data>({
     {"case.appealed", "The author appealed against a decision."},
 });
 
+constexpr auto report_events = make_event_types<report_event_data>({
+    {"report.decided", "The content that people have reported was removed or kept."},
+});
+
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  if (const auto* answered = std::get_if<reporters_answered>(&e))
+    feed.add(report_events["report.decided"],
+             {.kind = s.content.kind, .target_id = s.content.entity, .outcome = answered->outcome},
+             answered->people);
   const event_data data{.kind = s.content.kind,
                         .target_id = s.content.entity,
-                        .content_status = s.standing.status};
+                        .content_status = s.standing.status,
+                        .restriction_id = s.restriction_id};
   std::vector<user_id> readers;
   if (s.is_known_to_author) readers.push_back(s.content.author);
   using std::holds_alternative;
@@ -384,9 +510,10 @@ std::vector<personal_rows> personal_rows_of(const state& s) {
 }
 
 RESALEHUB_ENTITY_KIND("moderation_case", .transitions = table.describe(),
-                      .event_types = describe_events(case_events), .hidden = {"origin"},
-                      .personal_data = personal_data_use::exported_fields,
+                      .event_types = describe_events(case_events, report_events),
+                      .hidden = {"origin"}, .personal_data = personal_data_use::exported_fields,
                       .indexes = {{"cases", row_slot::id_ends_key},
-                                  {"evidence", row_slot::id_in_index_name}})
+                                  {"evidence", row_slot::id_in_index_name}},
+                      .reads_settings = true)
 
 }  // namespace resalehub::moderation_case

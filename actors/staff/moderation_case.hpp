@@ -5,21 +5,28 @@
 ///
 /// A moderator decides under a lease, which is lost when the content changes. The case has at most
 /// one verdict under way, so the content's entity ends with the latest one.
+///
+/// If the market has turned notices on, a decision that hides content imposes a restriction with a
+/// statement of reasons, and each decision goes to the reporters who wait for it.
 
 #include <variant>
 
 #include "actors/accounts/person.hpp"
-#include "actors/market/moderation.hpp"
+#include "actors/market/restriction_commands.hpp"
 
 namespace resalehub::moderation_case {
 
 using moderation::case_id;
+using notice_id = id<kind_prefix{"ntc"}.packed>;  ///< see content_notice.hpp
 
+/// For a decision without a statement of reasons.
 inline constexpr milliseconds appeal_period{14LL * 24 * 3'600'000};
 /// A case keeps its first reports and its latest ones. Only the first have a note, because an
 /// erasure finds a note through the reporter in the state.
 inline constexpr std::size_t first_reports_max = 50;
 inline constexpr std::size_t reports_max = 100;
+/// A further notice asks again later. A further reporter is not told the decision.
+inline constexpr std::size_t waiting_max = 200;
 
 /// The open cases, the most urgent first. The value of a row is a packed `assignment`.
 inline constexpr std::string_view queue_index = "cases/open";
@@ -40,7 +47,15 @@ enum class outcome {
 };
 BOOST_DESCRIBE_ENUM(outcome, approve, request_changes, reject, remove, warn, suspend)
 
-using explanation = personal<text<1, 1000, text_form::paragraph>>;
+/// The decision as a reporter learns it, without the consequences for the author.
+enum class report_outcome {
+  removed,
+  kept,
+  gone,  ///< the author's account was deleted before a decision
+};
+BOOST_DESCRIBE_ENUM(report_outcome, removed, kept, gone)
+
+using explanation = restriction::reasons_text;
 
 // -- request bodies -------------------------------------------------------------------------------
 
@@ -52,14 +67,16 @@ struct report_body {
 };
 struct decide_body {
   outcome decision;
-  std::optional<policy> policy_ref = {};  ///< required unless the decision is `approve`
-  std::optional<explanation> note = {};   ///< for the author
+  std::optional<policy> policy_ref = {};           ///< required unless the decision is `approve`
+  std::optional<explanation> note = {};            ///< for the author
+  std::optional<restriction::ground> ground = {};  ///< empty: the terms
+  std::optional<restriction::reference_text> reference = {};
 };
 struct appeal_body {
   explanation text;
 };
 RESALEHUB_DESCRIBE(report_body, target_id, item, reason, note)
-RESALEHUB_DESCRIBE_GROUP(decide_body, decision, policy_ref, note)
+RESALEHUB_DESCRIBE_GROUP(decide_body, decision, policy_ref, note, ground, reference)
 RESALEHUB_DESCRIBE(appeal_body, text)
 
 // -- state ----------------------------------------------------------------------------------------
@@ -117,10 +134,13 @@ struct state {
   bool is_known_to_author = false;  ///< an unfounded report stays unknown
   instant changed_at;               ///< of the phase
   std::uint64_t version = 0;
+  std::vector<entity_id> waiting = {};  ///< the users and notices that get the next decision
+  std::optional<restriction::restriction_id> restriction_id = {};  ///< of the first ruling
+  static constexpr std::string_view packed_only_if_set[] = {"waiting", "restriction_id"};
 };
 RESALEHUB_DESCRIBE(state, phase, content, standing, earlier_text, rules, reports, lease,
                    first_ruling, appeal_text, appeal_ruling, verdict_under_way, is_known_to_author,
-                   changed_at, version)
+                   changed_at, version, waiting, restriction_id)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -129,10 +149,22 @@ struct report {
   moderation::submission seen;
   moderation_case::complaint complaint;
 };
+/// Sent by a notice, which gets a `notice_decision` in return. Refused with limit_exceeded.
+struct await_decision {
+  std::optional<moderation::submission> seen = {};  ///< empty after such a refusal
+};
+struct notice_decision {
+  report_outcome outcome;
+};
 /// Starts or extends a lease. The reply to this and the following commands is the `view`.
 struct claim {
   moderator by;
   milliseconds lease_ms;
+};
+/// Opens the case of content that nobody has reported, and claims it.
+struct take_up {
+  moderation::submission seen;
+  moderation_case::claim claim;
 };
 struct release {
   user_id by;
@@ -141,11 +173,14 @@ struct decide_ {
   user_id by;
   decide_body body;
 };
-struct appeal {  ///< Sent by the author.
+struct appeal {  ///< Sent by the author, or by the restriction for them.
   appeal_body body;
 };
 RESALEHUB_DESCRIBE(report, seen, complaint)
 RESALEHUB_DESCRIBE(claim, by, lease_ms)
+RESALEHUB_DESCRIBE(await_decision, seen)
+RESALEHUB_DESCRIBE(notice_decision, outcome)
+RESALEHUB_DESCRIBE(take_up, seen, claim)
 RESALEHUB_DESCRIBE(release, by)
 RESALEHUB_DESCRIBE(decide_, by, body)
 RESALEHUB_DESCRIBE(appeal, body)
@@ -181,8 +216,19 @@ struct overturned {
 struct verdict_sent {};
 struct verdict_arrived {};
 struct closed {};  ///< The author's account was deleted.
+struct decision_awaited {
+  entity_id by;
+};
+struct reporters_answered {
+  std::vector<user_id> people;
+  report_outcome outcome;
+};
+struct restriction_imposed {  ///< Precedes the event of its decision.
+  restriction::restriction_id id;
+};
 using event = std::variant<queued, auto_blocked, reported, lease_changed, decided, appealed, upheld,
-                           overturned, verdict_sent, verdict_arrived, closed>;
+                           overturned, verdict_sent, verdict_arrived, closed, decision_awaited,
+                           reporters_answered, restriction_imposed>;
 RESALEHUB_DESCRIBE(queued, submission, at)
 RESALEHUB_DESCRIBE(auto_blocked, at)
 RESALEHUB_DESCRIBE(reported, complaint)
@@ -191,6 +237,9 @@ RESALEHUB_DESCRIBE(decided, ruling)
 RESALEHUB_DESCRIBE(appealed, text, at)
 RESALEHUB_DESCRIBE(upheld, ruling)
 RESALEHUB_DESCRIBE(overturned, ruling)
+RESALEHUB_DESCRIBE(decision_awaited, by)
+RESALEHUB_DESCRIBE(reporters_answered, people, outcome)
+RESALEHUB_DESCRIBE(restriction_imposed, id)
 
 // -- public events --------------------------------------------------------------------------------
 
@@ -198,8 +247,15 @@ struct event_data {
   moderation::content_kind kind;
   entity_id target_id;
   moderation::content_status content_status;
+  std::optional<restriction::restriction_id> restriction_id = {};
 };
-RESALEHUB_DESCRIBE(event_data, kind, target_id, content_status)
+struct report_event_data {
+  moderation::content_kind kind;
+  entity_id target_id;
+  report_outcome outcome;
+};
+RESALEHUB_DESCRIBE(event_data, kind, target_id, content_status, restriction_id)
+RESALEHUB_DESCRIBE(report_event_data, kind, target_id, outcome)
 
 // -- queries --------------------------------------------------------------------------------------
 
@@ -242,24 +298,26 @@ struct view {
   std::optional<instant> appeal_until;  ///< set if the decision can be appealed
   instant changed_at;
   std::uint64_t version;
+  std::optional<restriction::restriction_id> restriction_id = {};
   // The following members are empty for the author.
   std::vector<std::string> reasons = {};  ///< names of the rules that matched
   std::vector<complaint> reports = {};
   std::uint64_t score = 0;
   std::optional<case_lease> lease = {};
   std::vector<outcome> allowed_decisions = {};
+  std::uint64_t waiting_notices = 0;
 };
 RESALEHUB_DESCRIBE(target_view, kind, id, item, link, content_status)
 RESALEHUB_DESCRIBE(evidence_view, text, earlier_text, picture_url, picture_hash, has_changed)
 RESALEHUB_DESCRIBE(earlier_content, text, picture_url, replaced_at)
 RESALEHUB_DESCRIBE(view, id, status, target, author, evidence, ruling, appeal_text, appeal_ruling,
                    appeal_until, changed_at, version, reasons, reports, score, lease,
-                   allowed_decisions)
+                   allowed_decisions, restriction_id, waiting_notices)
 
-RESALEHUB_PROTOCOL(
-    moderation::case_id, view,
-    command_list<client_reply<view, claim, release, decide_, appeal>,
-                 no_reply<moderation::submission, report, receive_answer, erase_person>>,
-    query_list<client_reply<view, read>>)
+RESALEHUB_PROTOCOL(moderation::case_id, view,
+                   command_list<client_reply<view, claim, release, decide_, appeal, take_up>,
+                                no_reply<moderation::submission, report, receive_answer,
+                                         erase_person, await_decision>>,
+                   query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::moderation_case

@@ -1,6 +1,7 @@
 #include "actors/staff/support_ticket.hpp"
 
 #include "actors/entity/refusals.hpp"
+#include "actors/entity/retention_rule.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 
@@ -23,24 +24,50 @@ constexpr auto table = make_state_machine<phase>({
 });
 
 bool may_see(const state& s, const entity_id& caller) {
-  return s.status != phase::absent && (sent_by::staff.includes(caller) || caller == s.user.id);
+  if (s.status == phase::absent) return false;
+  return sent_by::staff.includes(caller) ||
+         (s.visitor ? sent_by::gateway.includes(caller) : caller == s.user.id);
 }
 
-/// Staff follow this link, so it must not lead to another site.
-bool is_path_of_shop(std::string_view page) {
-  return page.starts_with('/') && !page.starts_with("//") && !page.starts_with("/\\");
+/// Staff follow the link to the page, so it must not lead to another site.
+std::optional<problem> check_page(const open_body& body) {
+  if (!body.context) return std::nullopt;
+  const auto& page = body.context->page.value;
+  if (page.starts_with('/') && !page.starts_with("//") && !page.starts_with("/\\"))
+    return std::nullopt;
+  return invalid_field("/context/page", code::validation_failed, "must be a path such as /cart");
+}
+
+call_port mail_visitor(const visitor_mail::contact& to, const char* name, const context& ctx) {
+  const messaging::notice news{.name = name,
+                               .values = packed(messaging::notice_values{}),
+                               .link = "/tickets/" + to_text(ctx.self)};
+  return visitor_mail::send_mail(to, news, ctx);
 }
 
 result<decision<event>> handle(const state& s, const open& c, const context& ctx) {
   if (may_see(s, ctx.caller)) return decision<event>{};  // a retry
   if (s.status != phase::absent) return entity_not_found();
-  if (c.body.context && !is_path_of_shop(c.body.context->page.value))
-    return invalid_field("/context/page", code::validation_failed, "must be a path such as /cart");
+  TRY_VOID(check_page(c.body));
   return decision<event>{.events = {opened{.id = support_ticket_id{ctx.self},
                                            .user = user_id{ctx.caller},
                                            .body = c.body,
                                            .at = ctx.now}},
                          .reply = {.created = true}};
+}
+
+result<decision<event>> handle(const state& s, const open_for_visitor& c, const context& ctx) {
+  TRY_VOID(require_format(ctx.format, 7));
+  if (s.status != phase::absent) return decision<event>{};  // a retry
+  TRY_VOID(check_page(c.body));
+  decision<event> d{
+      .events = {visitor_named{c.visitor}, opened{.id = support_ticket_id{ctx.self},
+                                                  .user = user_id{ctx.self.slot, ctx.self.unique},
+                                                  .body = c.body,
+                                                  .at = ctx.now}}};
+  if (c.visitor.gets_receipt)
+    d.effects.emplace_back(mail_visitor(c.visitor, "visitor_ticket.received", ctx));
+  return d;
 }
 
 result<decision<event>> handle(const state& s, const post& c, const context& ctx) {
@@ -49,8 +76,21 @@ result<decision<event>> handle(const state& s, const post& c, const context& ctx
   TRY_VOID(table.next(s.status, c, is_staff ? role::staff : role::owner));
   if (s.messages.size() >= (is_staff ? messages_max : messages_max - 1))
     return problem{code::limit_exceeded, "this ticket is full: open a new one"};
-  return decision<event>{
+  decision<event> d{
       .events = {posted{{.from_support = is_staff, .text = c.body.text, .at = ctx.now}}}};
+  if (is_staff && s.visitor)
+    d.effects.emplace_back(mail_visitor(*s.visitor, "visitor_ticket.answered", ctx));
+  return d;
+}
+
+result<decision<event>> handle(const state&, const receive_answer& c, const context& ctx) {
+  decision<event> d;
+  if (const auto timer = visitor_mail::plan_resend(c, ctx)) d.effects.emplace_back(*timer);
+  return d;
+}
+
+result<decision<event>> handle(const state&, const visitor_mail::resend& c, const context&) {
+  return decision<event>{.effects = {messaging::attempt(c.message)}};
 }
 
 result<decision<event>> handle(const state& s, const close&, const context& ctx) {
@@ -80,11 +120,18 @@ void apply_event(state& s, const opened& e) {
   apply_event(s, posted{{.from_support = false, .text = e.body.text, .at = e.at}});
 }
 void apply_event(state& s, const closed& e) { enter(s, phase::closed, e.at); }
+void apply_event(state& s, const visitor_named& e) { s.visitor = e.visitor; }
+
+std::optional<disposable_entity> as_disposable_ticket(std::string_view bytes, instant) {
+  if (!unpack_trusted<state>(bytes).visitor) return std::nullopt;
+  return disposable_entity{};
+}
 
 }  // namespace
 
-RESALEHUB_SENDERS(sent<open>{sent_by::person}, sent<post, close>{sent_by::person | sent_by::staff},
-                  sent<erase_person>{sent_by::self})
+RESALEHUB_SENDERS(sent<open>{sent_by::person}, sent<open_for_visitor>{sent_by::gateway},
+                  sent<post, close>{sent_by::person | sent_by::staff | sent_by::gateway},
+                  sent<erase_person, visitor_mail::resend, receive_answer>{sent_by::self})
 
 RESALEHUB_DECIDE_BY_HANDLE()
 
@@ -100,7 +147,7 @@ result<reply_value> ask(const state& s, const query&, const context& ctx) {
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
   if (s.status == phase::absent) return;
   const auto key = row_key::newest_first(s.changed_at, s.id);
-  rows.push_back({.index = user_tickets_index(s.user.id), .key = key, .value = {}});
+  if (!s.visitor) rows.push_back({.index = user_tickets_index(s.user.id), .key = key, .value = {}});
   rows.push_back({.index = desk_index(s.status), .key = key, .value = {}});
 }
 
@@ -110,18 +157,24 @@ constexpr auto ticket_events = make_event_types<event_data>({
     {"support_ticket.closed", "The user or support closed a ticket."},
 });
 
-void add_feed_events(const state& s, const event&, feed_writer& feed) {
+std::vector<user_id> data_owners(const state& s) {
+  if (s.visitor) return {};
+  return {s.user.id};
+}
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  if (std::holds_alternative<visitor_named>(e)) return;
   auto type = ticket_events["support_ticket.opened"];
   if (s.status == phase::answered) type = ticket_events["support_ticket.answered"];
   if (s.status == phase::closed) type = ticket_events["support_ticket.closed"];
-  feed.add(type, {.user_id = s.user.id}, {s.user.id});
+  feed.add(type, {.user_id = s.user.id}, data_owners(s));
 }
 
-std::vector<user_id> data_owners(const state& s) { return {s.user.id}; }
-
+static const retention_rule retention{.time = &retention_times::visitors,
+                                      .as_disposable = as_disposable_ticket};
 RESALEHUB_ENTITY_KIND("support_ticket", .transitions = table.describe(),
                       .event_types = describe_events(ticket_events),
-                      .personal_data = personal_data_use::exported_view,
+                      .personal_data = personal_data_use::exported_view, .retention = &retention,
                       .indexes = {{"tickets", row_slot::id_ends_key}})
 
 }  // namespace resalehub::support_ticket

@@ -1,6 +1,9 @@
 #pragma once
 /// A conversation between a user and support, with the page from which it was started. It has the
 /// slot of its user. The support desk reads one index for each phase.
+///
+/// A visitor's ticket belongs to no account. The answers go to the visitor's address with a secret
+/// link, the gateway speaks for the holder of that link, and the ticket expires.
 
 #include <optional>
 #include <variant>
@@ -8,6 +11,7 @@
 
 #include "actors/accounts/person.hpp"
 #include "actors/entity/entity.hpp"
+#include "actors/staff/visitor_mail.hpp"
 
 namespace resalehub::support_ticket {
 
@@ -52,26 +56,34 @@ RESALEHUB_DESCRIBE(ticket_message, from_support, text, at)
 /// Also the view, for the user and for staff.
 struct state {
   support_ticket_id id;
-  person user;
+  person user;  ///< for a visitor: an id that no account has
   personal<text<1, 120>> subject;
   std::optional<ticket_context> context;
   std::vector<ticket_message> messages;
   phase status = phase::absent;
   instant changed_at;  ///< of the status
   std::uint64_t version = 0;
+  std::optional<visitor_mail::contact> visitor = {};
+  static constexpr std::string_view packed_only_if_set[] = {"visitor"};
 };
-RESALEHUB_DESCRIBE(state, id, user, subject, context, messages, status, changed_at, version)
+RESALEHUB_DESCRIBE(state, id, user, subject, context, messages, status, changed_at, version,
+                   visitor)
 
 // -- commands of the user and of staff: the reply is the view -------------------------------------
 
 struct open {
   open_body body;
 };
+struct open_for_visitor {  ///< Sent by the gateway. The reply is empty.
+  open_body body;
+  visitor_mail::contact visitor;
+};
 struct post {
   post_body body;
 };
 struct close {};
 RESALEHUB_DESCRIBE(open, body)
+RESALEHUB_DESCRIBE(open_for_visitor, body, visitor)
 RESALEHUB_DESCRIBE(post, body)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -88,7 +100,11 @@ struct posted {
 struct closed {
   instant at;
 };
-using event = std::variant<opened, posted, closed>;
+struct visitor_named {  ///< Precedes `opened`.
+  visitor_mail::contact visitor;
+};
+using event = std::variant<opened, posted, closed, visitor_named>;
+RESALEHUB_DESCRIBE(visitor_named, visitor)
 RESALEHUB_DESCRIBE(opened, id, user, body, at)
 RESALEHUB_DESCRIBE(posted, message)
 RESALEHUB_DESCRIBE(closed, at)
@@ -100,8 +116,10 @@ RESALEHUB_DESCRIBE(event_data, user_id)
 
 struct read {};
 
-RESALEHUB_PROTOCOL(support_ticket_id, state,
-                   command_list<client_reply<state, open, post, close>, no_reply<erase_person>>,
-                   query_list<client_reply<state, read>>)
+RESALEHUB_PROTOCOL(
+    support_ticket_id, state,
+    command_list<client_reply<state, open, post, close>,
+                 no_reply<erase_person, open_for_visitor, visitor_mail::resend, receive_answer>>,
+    query_list<client_reply<state, read>>)
 
 }  // namespace resalehub::support_ticket

@@ -1,9 +1,11 @@
 #include "gateway/api/shared/message_renderer.hpp"
 
+#include "actors/staff/restriction.hpp"
 #include "base/format_codec.hpp"
 #include "config/options.hpp"
 #include "gateway/api/shared/html.hpp"
 #include "gateway/api/shared/message_texts.hpp"
+#include "gateway/api/shared/secret_link.hpp"
 #include "gateway/api/shared/sms_text.hpp"
 
 namespace resalehub {
@@ -30,6 +32,7 @@ struct mail_page {
   std::string subject;  ///< plain text
   std::string content;
   std::string footer = {};
+  bool links_to_settings = true;
 };
 
 std::string html_in_layout(const message_renderer& renderer,
@@ -48,7 +51,7 @@ std::string html_in_layout(const message_renderer& renderer,
                             {"tint", tint},
                             {"subject", escape_html(page.subject)},
                             {"content", page.content},
-                            {"footer", page.footer + to_settings}});
+                            {"footer", page.footer + (page.links_to_settings ? to_settings : "")}});
 }
 
 bool is_digest(const messaging::outgoing_message& message) {
@@ -63,6 +66,16 @@ message_arguments secret_arguments(const secrets& keys, const messaging::outgoin
                                    const messaging::notice& notice) {
   if (!notice.name.starts_with("code.")) return {};
   return {{"code", code_in_message(keys, message.id)}};
+}
+
+/// Only an e-mail has room for a statement of reasons.
+message_arguments mail_arguments(const secrets& keys, const messaging::outgoing_message& message,
+                                 const messaging::notice& notice) {
+  auto arguments = secret_arguments(keys, message, notice);
+  restriction::mail_values values{};
+  if (notice.name.starts_with("restriction.") && unpack(notice.values, values))
+    arguments.insert(values.details.begin(), values.details.end());
+  return arguments;
 }
 
 std::string picture_url(const std::string& site_url, const picture_id& picture) {
@@ -101,14 +114,16 @@ mail_page render_mail_body(const messaging::outgoing_message& message, const mai
                            message_texts& texts, rendered_message& out) {
   const auto& [site_url, facts, keys, button_colour] = from;
   mail_page page{.subject = out.subject, .content = {}};
+  // Codes aside, a message without an account goes to a visitor, who has no settings.
+  page.links_to_settings = !message.recipient.is_none() || message.notices.front().link.empty();
   for (std::size_t i = 0; i < message.notices.size(); ++i) {
     const auto& notice = message.notices[i];
-    const auto one = texts.render(notice, facts[i], secret_arguments(keys, message, notice));
+    const auto one = texts.render(notice, facts[i], mail_arguments(keys, message, notice));
     out.text += one.subject + "\n" + one.text + "\n";
     if (is_digest(message)) page.content += "<h2>" + escape_html(one.subject) + "</h2>\n";
     page.content += html_item(site_url, facts[i], one.title) + html_paragraph(one.text);
     if (!notice.link.empty()) {
-      const auto url = site_url + notice.link;
+      const auto url = site_url + with_link_secret(keys, notice.link);
       const auto label = texts.line("mail.open");
       out.text += url + "\n";
       // An upgrade alone does not change the messages of the data formats 5 and 6.

@@ -232,7 +232,8 @@ rendered_notice message_texts::render(const messaging::notice& notice, const not
   const auto text_key = choose_form(notice.name, "text", with_facts);
   if (text_key != template_key(notice.name, "text")) arguments = std::move(with_facts);
   const auto append = [&](const std::string& sentence) {
-    if (!sentence.empty()) out.text += (out.text.empty() ? "" : " ") + sentence;
+    if (sentence.empty()) return;
+    out.text += (out.text.empty() || sentence.starts_with('\n') ? "" : " ") + sentence;
   };
   if (const auto* sentences = find_operator_sentences(notice.name)) {
     for (const auto& one : *sentences)

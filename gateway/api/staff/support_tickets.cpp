@@ -1,4 +1,5 @@
 #include "actors/staff/support_ticket.hpp"
+#include "gateway/api/staff/visitors.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -12,6 +13,36 @@ handler_result open_support_ticket(request_context& context,
   const support_ticket_id id{context.user().slot, context.ulid_from_idempotency_key("support")};
   const support_ticket::open command{body};
   co_return co_await context.relay(id, command);
+}
+
+struct visitor_ticket_body {
+  resalehub::text<1, 254, text_form::secret> email;
+  std::optional<user::language_tag> locale;
+  personal<resalehub::text<1, 120>> subject;
+  support_ticket::message_text text;
+  std::optional<support_ticket::ticket_context> context;
+};
+RESALEHUB_DESCRIBE(visitor_ticket_body, email, locale, subject, text, context)
+
+/// The response has no secret: only the owner of the mailbox may read the answer.
+handler_result open_visitor_ticket(request_context& context, const visitor_ticket_body& body) {
+  const visitor_address address{.email = body.email, .locale = body.locale};
+  CO_TRY(contact, co_await admit_visitor(context, address));
+  const auto slot = context.home_slot(derive_slot("visitor", context.key));
+  const support_ticket_id id{slot, ulid_of_visitor_request(context)};
+  const support_ticket::open_for_visitor command{
+      .body = {.subject = body.subject, .text = body.text, .context = body.context},
+      .visitor = contact.value_or(visitor_mail::contact{})};
+  co_return co_await context.relay(context.gateway_request_to(id, command));
+}
+
+handler_result read_visitor_ticket(request_context& context) {
+  return relay_for_link(context, support_ticket::read{});
+}
+
+handler_result post_to_visitor_ticket(request_context& context,
+                                      const support_ticket::post_body& body) {
+  return relay_for_link(context, support_ticket::post{body});
 }
 
 handler_result list_support_tickets(request_context& context) {
@@ -36,10 +67,12 @@ api_resource support_ticket_routes() {
   using api = entity_routes<support_ticket::protocol>;
   return {
       .name = "Support",
-      .description = "A ticket is a conversation between a user and support.",
+      .description =
+          "A ticket is a conversation between support and a user, or a visitor who cannot sign in.",
       .path_parameters = {{"id", "The id of the ticket."}},
       .example_values = R"({
         "subject": "My coupon is refused", "text": "It should be valid until Sunday.",
+        "email": "mara@example.com", "locale": "en", "visitor": null,
         "display_name": "Mara", "status": "open", "context": {
           "page": "/cart", "user_agent": "Firefox", "last_error": "coupon_unavailable"}
       })",
@@ -65,6 +98,27 @@ api_resource support_ticket_routes() {
           api::command<support_ticket::close>({.at = {post, "/v1/support-tickets/{id}/close"},
                                                .summary = "Closes one of your tickets.",
                                                .allows_suspended = true}),
+          {.at = {post, "/v1/visitor/tickets"},
+           .summary = "Contacts support without signing in.",
+           .description = "The receipt and each answer go to `email`, with a secret link.",
+           .caller = access::anonymous,
+           .key = idempotency_key_rule::required,
+           .handler = with_body<open_visitor_ticket>,
+           .problems = {code::invalid_transition}},
+          {.at = {get, "/v1/visitor/tickets/{id}"},
+           .summary = "Returns the ticket of a secret link.",
+           .caller = access::anonymous,
+           .parameters = {link_secret_parameter},
+           .handler = read_visitor_ticket,
+           .responses = {json_response_spec<view>()}},
+          {.at = {post, "/v1/visitor/tickets/{id}/messages"},
+           .summary = "Writes to support in the ticket of a secret link.",
+           .caller = access::anonymous,
+           .key = idempotency_key_rule::required,
+           .parameters = {link_secret_parameter},
+           .handler = with_body<post_to_visitor_ticket>,
+           .responses = {json_response_spec<view>()},
+           .problems = {code::limit_exceeded}},
           list_route<view>(
               {.at = {get, "/v1/admin/support-tickets"},
                .summary = "Lists the tickets of all users.",

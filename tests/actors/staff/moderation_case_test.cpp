@@ -1,5 +1,7 @@
 #include "actors/staff/moderation_case.hpp"
 
+#include "actors/accounts/user_access.hpp"
+#include "actors/market/presets.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 
@@ -37,7 +39,105 @@ given_case claimed() {
 }
 given_case decided_as(outcome chosen) { return claimed().after(staff_caller, choice(mo, chosen)); }
 
+const auto visitors_notice = nth<notice_id>(1);
+const await_decision about_lamp{lamp_as(content_status::approved, 0)};
+
+given_case with_duty() {
+  auto document = market::default_settings();
+  document.duties = market::legal_duties{.notices = {.on = true}};
+  return given_case{self}.in_market(document);
+}
+given_case noticed() {
+  return with_duty().after(visitors_notice, about_lamp).after(staff_caller, claim_by(mo));
+}
+
+template <class Command>
+std::vector<Command> sent_as(const command_outcome<state, event>& made) {
+  std::vector<Command> found;
+  for (const auto& one : made.effects<send>())
+    if (std::variant<Command> held; unpack(one.command, held)) found.push_back(std::get<0>(held));
+  return found;
+}
+
 }  // namespace
+
+TEST_CASE("a decision that hides content has one statement of reasons", "[moderation]") {
+  for (const auto chosen : {outcome::approve, outcome::warn})
+    CHECK(sent_as<restriction::issue>(noticed().when(staff_caller, choice(mo, chosen))).empty());
+  CHECK(sent_as<restriction::issue>(claimed().when(staff_caller, choice(mo, outcome::remove)))
+            .empty());
+  auto ruled = choice(mo, outcome::suspend);
+  ruled.body.ground = restriction::ground::law;
+  noticed().when(staff_caller, ruled).refused(code::validation_failed);
+  ruled.body.reference = "Trade Marks Act, section 14";
+  const auto made = noticed().when(staff_caller, ruled);
+  const auto issued = sent_as<restriction::issue>(made);
+  REQUIRE(issued.size() == 1);
+  CHECK(issued[0].statement.source == restriction::source::notice);
+  CHECK(issued[0].statement.reference == ruled.body.reference);
+  CHECK(sent_as<user::set_standing>(made).at(0).statement.value().measure ==
+        restriction::measure::account_suspended);
+}
+
+TEST_CASE("a rule's statement says that nobody decided, and quotes the start", "[moderation]") {
+  std::string euros;
+  for (int n = 0; n < 100; ++n) euros += "€";
+  auto blocked = lamp_as(content_status::rejected, 1, euros.c_str());
+  blocked.rules = {"Money", "Signs"};
+  const auto reasons = sent_as<restriction::issue>(with_duty().when(lamp, blocked)).at(0).statement;
+  CHECK(reasons.automation == restriction::automation::decision);
+  CHECK(reasons.reference.value().value == "Money, Signs");
+  CHECK(reasons.content.value().excerpt.unmarked() == euros.substr(0, 195) + "…");
+  with_duty().after(lamp, blocked).when(lamp, blocked).then();
+}
+
+TEST_CASE("each reporter gets the next decision once", "[moderation]") {
+  auto one = noticed().after(bob, report_by(bob));
+  one.when(visitors_notice, about_lamp).then();
+  const auto made = one.when(staff_caller, choice(mo, outcome::warn));
+  CHECK(sent_as<notice_decision>(made) == std::vector{notice_decision{report_outcome::kept}});
+  CHECK(std::get<reporters_answered>(made.made().events.back()).people == std::vector{bob});
+  CHECK(made.state().waiting.empty());
+  CHECK(sent_as<notice_decision>(one.when(self, erase_person{ann})).at(0).outcome ==
+        report_outcome::gone);
+  one.after(staff_caller, choice(mo, outcome::remove));
+  CHECK(sent_as<notice_decision>(one.when(nth<notice_id>(2), about_lamp)).at(0).outcome ==
+        report_outcome::removed);
+}
+
+TEST_CASE("a notice that a full case has refused opens it again later", "[moderation]") {
+  auto one = noticed();
+  for (std::uint8_t n = 2; one.state().waiting.size() < waiting_max; ++n)
+    one.after(nth<notice_id>(n), about_lamp);
+  one.when(nth<notice_id>(255), about_lamp).refused(code::limit_exceeded);
+  one.after(staff_caller, choice(mo, outcome::approve))
+      .when(nth<notice_id>(255), await_decision{})
+      .then_a<queued, decision_awaited>();
+}
+
+TEST_CASE("a restriction follows the appeal of its case for six months", "[moderation]") {
+  auto one = noticed().after(staff_caller, choice(mo, outcome::remove));
+  const auto id = one.state().restriction_id.value();
+  one.at(noon + restriction::complaint_period);
+  CHECK(sent_as<restriction::advance>(one.when(ann, objection)).at(0).to ==
+        restriction::phase::appealed);
+  CHECK(
+      sent_as<restriction::advance>(one.when(lamp, lamp_as(content_status::pending, 1))).at(0).to ==
+      restriction::phase::ended);
+  one.when(nth<restriction::restriction_id>(9), objection).refused(code::not_found);
+  one.after(id, objection).after(staff_caller, claim_by(mia));
+  CHECK(sent_as<restriction::advance>(one.when(staff_caller, choice(mia, outcome::approve)))
+            .at(0)
+            .to == restriction::phase::reversed);
+}
+
+TEST_CASE("a moderator takes up public content of others", "[moderation]") {
+  const auto by = [](const user_id& who) { return take_up{*about_lamp.seen, claim_by(who)}; };
+  given_case{self}.when(staff_caller, by(mo)).then_a<queued, lease_changed>();
+  given_case{self}.when(staff_caller, by(ann)).refused(code::forbidden);
+  claimed().when(staff_caller, by(mia)).refused(code::lease_lost);
+  decided_as(outcome::remove).when(staff_caller, by(mia)).refused(code::invalid_transition);
+}
 
 TEST_CASE("a lease keeps other moderators away until it expires", "[moderation]") {
   auto one = claimed();
@@ -131,11 +231,13 @@ TEST_CASE("a case takes every transition of its table and no other", "[moderatio
 
 TEST_CASE("golden bytes of moderation_case events decode", "[moderation]") {
   const ruling made{choice(mo, outcome::reject).body, mo, noon};
-  check_golden<event>("moderation_case",
-                      {queued{lamp_as(content_status::pending, 1), noon}, auto_blocked{noon},
-                       reported{report_by(bob).complaint}, lease_changed{case_lease{mo, noon}},
-                       decided{made}, appealed{"Why?", noon}, upheld{made}, overturned{made},
-                       verdict_sent{}, verdict_arrived{}, closed{}});
+  check_golden<event>(
+      "moderation_case",
+      {queued{lamp_as(content_status::pending, 1), noon}, auto_blocked{noon},
+       reported{report_by(bob).complaint}, lease_changed{case_lease{mo, noon}}, decided{made},
+       appealed{"Why?", noon}, upheld{made}, overturned{made}, verdict_sent{}, verdict_arrived{},
+       closed{}, decision_awaited{bob}, reporters_answered{{bob}, report_outcome::kept},
+       restriction_imposed{nth<restriction::restriction_id>(1)}});
 }
 
 }  // namespace resalehub::moderation_case

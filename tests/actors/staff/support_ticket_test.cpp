@@ -40,9 +40,22 @@ TEST_CASE("support can answer a full ticket once", "[support]") {
   one.after(staff_caller, hello).when(staff_caller, hello).refused(code::limit_exceeded);
 }
 
+TEST_CASE("a visitor's ticket belongs to its link, and its answers are mailed", "[support]") {
+  const open_for_visitor request{about("/sign-in").body, {"vera@example.org", "de", false}};
+  CHECK(given_ticket{self}.when(gateway_caller, request).effects<call_port>().empty());
+  auto one = given_ticket{self}.after(gateway_caller, request);
+  CHECK(one.rows().size() == 1);
+  CHECK(one.when(staff_caller, hello).effects<call_port>().size() == 1);
+  CHECK(one.when(gateway_caller, hello).then_a<posted>().effects<call_port>().empty());
+  CHECK_FALSE(one.ask({}, read{}).ok());
+  CHECK_FALSE(one.ask(one.state().user.id, read{}).ok());
+  CHECK_FALSE(waiting().ask(gateway_caller, read{}).ok());
+}
+
 TEST_CASE("golden bytes of support_ticket events decode", "[support]") {
-  check_golden<event>("support_ticket", {opened{self, ann, about("/cart").body, noon},
-                                         posted{{true, "Hello", noon}}, closed{noon}});
+  check_golden<event>("support_ticket",
+                      {opened{self, ann, about("/cart").body, noon}, posted{{true, "Hello", noon}},
+                       closed{noon}, visitor_named{{"vera@example.org", "de", true}}});
 }
 
 }  // namespace resalehub::support_ticket

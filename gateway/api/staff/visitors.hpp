@@ -1,0 +1,44 @@
+#pragma once
+/// The steps that the routes for people without a session have in common: the limits, and the check
+/// of a secret link. Used by the request's coroutine only.
+
+#include "actors/accounts/user.hpp"
+#include "actors/staff/visitor_mail.hpp"
+#include "gateway/routing/request_context.hpp"
+
+namespace resalehub {
+
+inline constexpr parameter_spec link_secret_parameter{
+    .name = "secret",
+    .description = "The part after `#` in the link of the e-mail. Without it, nothing is found."};
+
+struct visitor_address {
+  std::optional<text<1, 254, text_form::secret>> email = {};
+  std::optional<user::language_tag> locale = {};
+};
+
+/// Returns the unique part of the id of the entity that this request creates. All visitors share
+/// one space of idempotency keys, so it also depends on the body.
+ulid ulid_of_visitor_request(const request_context& context);
+
+/// Counts a request that creates a notice or a ticket, and refuses it with rate_limited if its
+/// client has sent too many. Returns the contact if there is an address. The limit of a mailbox
+/// only stops the receipt, so that strangers cannot keep its owner from writing.
+task<result<std::optional<visitor_mail::contact>>> admit_visitor(const request_context& context,
+                                                                 const visitor_address& address);
+
+bool has_link_secret(const request_context& context, const entity_id& id);
+
+/// A response to a request without a session would otherwise count as public.
+handler_result without_caching(handler_result responding);
+
+/// Relays to the entity of the path as the gateway, if the request has that entity's secret.
+template <class Message>
+handler_result relay_for_link(const request_context& context, const Message& message) {
+  using id_type = typename protocol_of<Message>::id_type;
+  const auto id = context.addressed_entity(id_type::kind);
+  const id_type allowed{has_link_secret(context, id) ? id : entity_id{}};
+  return without_caching(context.relay(context.gateway_request_to(allowed, message)));
+}
+
+}  // namespace resalehub

@@ -1,0 +1,186 @@
+"""Notices of visitors, statements of reasons, and support without a session."""
+
+import pytest
+from harness.erasure import PROMPT_DELETION, export, wait_until_erased
+from harness.market import change_market
+from harness.node import Node
+from harness.shims import ShiftedClock
+from harness.story import Market
+from harness.visitors import link_in, mail_of_type, mails_to, notice_about
+from harness.waiting import wait_until
+
+DUTY = {"notices": {"on": True}}
+HELP = {"email": "vera@example.org", "subject": "Locked out", "text": "My phone is gone."}
+
+
+@pytest.fixture(scope="module")
+def market():
+    # With one partition, the limits and the notice always share their idempotency records.
+    options = {"moderation.visitor_requests_per_h": 100, "cluster.partitions": 1}
+    with Node(PROMPT_DELETION | options) as node:
+        change_market(node, duties=DUTY)
+        yield Market(node.http, node.admin)
+
+
+def api_path(link, more=""):
+    path, secret = link.split("#")
+    prefix = "/v1" if path.startswith("/notices/") else "/v1/visitor"
+    return f"{prefix}{path}{more}?secret={secret}"
+
+
+def decide(moderator, listing, decision, **more):
+    taken = moderator.api.post("/v1/admin/cases", {"target_id": listing["id"]}).expect(200)
+    body = {"decision": decision, "policy_ref": "fraud"} | more
+    moderator.api.post_with_key(f"/v1/admin/cases/{taken['id']}/decide", body).expect(200)
+
+
+def send_notice(market, listing, email, **more):
+    body = notice_about(listing, email, **more)
+    sent = market.visitor().post_with_key("/v1/notices", body).expect(201)
+    return sent["notice"], f"/v1/notices/{sent['notice']['id']}?secret={sent['secret']}"
+
+
+def wait_for_notices(moderator, count):
+    def waiting():
+        return sum(one["waiting_notices"] for one in moderator.api.get_all("/v1/admin/cases"))
+
+    wait_until(lambda: waiting() == count, "the notices have reached their case")
+
+
+def test_a_notice_needs_its_elements(market):
+    listing, visitor = market.seller().sell(), market.visitor()
+    for wrong in ({"good_faith": False}, {"name": None}, {"email": None}, {"email": "nobody"}):
+        refused = visitor.post_with_key("/v1/notices", notice_about(listing, "a@b.example") | wrong)
+        refused.expect_problem(422, "validation_failed")
+        assert refused.json["errors"][0]["pointer"] == f"/{next(iter(wrong))}"
+    hidden = notice_about(market.seller().draft(), "a@b.example")
+    visitor.post_with_key("/v1/notices", hidden).expect_problem(404, "not_found")
+
+    anonymous = notice_about(listing, None, name=None, is_child_abuse=True)
+    first, again = (visitor.post_with_key("/v1/notices", anonymous, key="one") for _ in range(2))
+    assert first.expect(201) == again.expect(201)
+    notice = first.json["notice"]
+    path = f"/v1/notices/{notice['id']}?secret={first.json['secret']}"
+    assert not notice["is_mailed"]
+    assert visitor.get(path).field("cache-control") == "no-store"
+    for guess in (path.split("?")[0], path.split("=")[0] + "=" + "A" * 22):
+        visitor.get(guess).expect_problem(404, "not_found")
+    moderator = market.staff("moderator")
+    wait_for_notices(moderator, 1)
+    decide(moderator, listing, "approve")
+    wait_until(lambda: visitor.get(path).json["outcome"] == "kept", "the notice is decided")
+
+
+def test_a_removal_is_mailed_with_its_reasons_whatever_the_preferences(market):
+    seller, reporter, moderator = market.seller(), market.person(), market.staff("moderator")
+    silence = {"channels": {"account": [], "support": []}, "digest_at": "08:00"}
+    seller.api.put("/v1/me/notification-preferences", silence).expect(200)
+    listing = seller.sell(title="Green <b>bag</b>")
+    reporter.api.post("/v1/reports", {"target_id": listing["id"], "reason": "fraud"}).expect(204)
+    reasons = {"ground": "law", "reference": "Trade Marks Act 14", "note": "The {logo} is false."}
+    decide(moderator, listing, "remove", **reasons)
+    page = f"/v1/listings/{listing['id']}"
+    wait_until(lambda: reporter.api.get(page).status == 404, "the listing is hidden")
+    again = moderator.api.post("/v1/admin/cases", {"target_id": listing["id"]}).expect(200)
+    assert again["status"] == "decided"
+
+    mail = mail_of_type(market, seller.email, "restriction.issued")
+    for element in (
+        "Others can no longer see this content",
+        "in all countries",
+        "Green <b>bag</b>",
+        "The {logo} is false.",
+        "rests on the law. Reference: Trade Marks Act 14",
+        "We acted on a report. A person decided",
+        "You can appeal until",
+        "out-of-court settlement",
+    ):
+        assert element in mail["text"]
+    assert "<b>bag" not in mail["html"] and "unsubscribe" not in mail["html"]
+    [shown] = seller.api.get_all("/v1/notifications")
+    assert shown["subject"] == "We have removed your content" and "#" not in shown["link"]
+    reporter.api.get(f"/v1{shown['link']}").expect_problem(404, "not_found")
+    assert "We have removed" in mail_of_type(market, reporter.email, "report.decided")["subject"]
+
+    assert any(b"The {logo} is false." in content for content in export(seller).values())
+    seller.api.delete("/v1/me").expect(202)
+    wait_until_erased(market, seller.id)
+    left = market.visitor().get(api_path(link_in(mail)))
+    assert left.status == 200 and b"logo" not in left.body and b"Green" not in left.body
+
+
+def test_an_appeal_lifts_only_its_own_restriction(market):
+    eve, first, second = market.person(), market.staff("moderator"), market.staff("moderator")
+    visitor, account = market.visitor(), f"/v1/admin/users/{eve.id}"
+    first.api.post(f"{account}/suspend", {"reason": "spam"}).expect(200)
+    suspension = link_in(mail_of_type(market, eve.email, "restriction.issued"))
+    for _ in range(2):
+        first.api.post(f"{account}/ban", {"reason": "fraud", "facts": "No parcels."}).expect(200)
+
+    def statuses():
+        return [one["status"] for one in first.api.get_all(f"{account}/restrictions")]
+
+    wait_until(lambda: statuses() == ["in_force", "ended"], "the ban replaces the suspension")
+    wait_until(lambda: len(mails_to(market, eve.email)) == 2, "each has its mail")
+    objection = {"text": "They were sent."}
+    visitor.post(api_path(suspension, "/appeal"), objection).expect(409)
+    ban = link_in(mail_of_type(market, eve.email, "restriction.issued"))
+    borrowed = ban.split("#")[0] + "#" + suspension.split("#")[1]
+    visitor.post(api_path(borrowed, "/appeal"), objection).expect_problem(404, "not_found")
+    appealed = visitor.post(api_path(ban, "/appeal"), objection).expect(200)
+    assert second.api.get("/v1/admin/case-counts").json["appeals"] == 1
+    path = f"/v1/admin/restrictions/{appealed['id']}/decide"
+    answer = {"decision": "reverse", "note": "We found them."}
+    first.api.post_with_key(path, answer).expect_problem(403, "forbidden")
+    second.api.post_with_key(path, answer).expect(200)
+    assert "We found them." in mail_of_type(market, eve.email, "restriction.decided")["text"]
+    wait_until(lambda: first.api.get(account).json["standing"] == "good", "Eve is reinstated")
+    assert statuses() == ["reversed", "ended"]
+
+
+def test_a_mailbox_cannot_be_flooded_or_locked_out(market):
+    listing, moderator = market.seller().sell(), market.staff("moderator")
+    spellings = [f"i.da+{number}@example.org" for number in range(6)] + ["ida@example.org"]
+    notices = [send_notice(market, listing, one, locale="de") for one in spellings]
+    assert [notice["is_mailed"] for notice, _ in notices] == [True] * 5 + [False] * 2
+    receipt = mail_of_type(market, spellings[0], "notice.received")
+    assert receipt["subject"] == "Deine Meldung ist angekommen" and "green" not in receipt["text"]
+    wait_for_notices(moderator, 7)
+    decide(moderator, listing, "remove")
+    wait_until(lambda: market.visitor().get(notices[-1][1]).json["outcome"], "all are decided")
+
+    request = HELP | {"email": spellings[-1]}
+    market.visitor().post_with_key("/v1/visitor/tickets", request).expect(204)
+    support = market.staff("support")
+    [ticket] = support.api.get_all("/v1/admin/support-tickets")
+    path = f"/v1/admin/support-tickets/{ticket['id']}/messages"
+    support.api.post_with_key(path, {"text": "Use a passkey."}).expect(200)
+    answer = mail_of_type(market, spellings[-1], "visitor_ticket.answered")
+    assert mails_to(market, spellings[-1]) == [answer]
+    assert b"Use a passkey." in market.visitor().get(api_path(link_in(answer))).body
+
+
+def test_visitors_are_limited_and_their_data_expires():
+    clock = ShiftedClock("2026-01-05T10:00Z")
+    options = ShiftedClock.TRUSTED | {"moderation.visitor_requests_per_h": 2}
+    with Node(options, clock.environment) as node:
+        market = Market(node.http, node.admin)
+        visitor, seller, moderator = market.visitor(), market.seller(), market.staff("moderator")
+        kept, waiting = seller.sell(), seller.sell()
+        body = notice_about(kept, "vera@example.org")
+        visitor.post_with_key("/v1/notices", body).expect_problem(403, "forbidden")
+        visitor.post_with_key("/v1/visitor/tickets", HELP).expect(204)
+        ticket = api_path(link_in(mail_of_type(market, HELP["email"], "visitor_ticket.received")))
+        change_market(node, duties=DUTY)
+        decided, undecided = (send_notice(market, one, "a@b.example")[1] for one in (kept, waiting))
+        visitor.post_with_key("/v1/notices", body).expect_problem(429, "rate_limited")
+        wait_for_notices(moderator, 2)
+        decide(moderator, kept, "approve")
+        mail_of_type(market, "a@b.example", "notice.decided")
+
+        def statuses():
+            return [market.visitor().get(one).status for one in (ticket, decided, undecided)]
+
+        assert statuses() == [200, 200, 200]
+        clock.set("2026-07-06T10:00Z")
+        wait_until(lambda: statuses() == [404, 404, 200], "the data expires", 30)
