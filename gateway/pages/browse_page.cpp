@@ -110,8 +110,9 @@ html list_of_hits(const page_visit& visit, const search_page& found, const std::
   }
   out.add("{}", list_toolbar(visit, category));
   if (const auto total = static_cast<std::int64_t>(found.summary.total.value_or(0)); total > 0)
-    out.add(R"(<p class="found quiet">{}</p>)",
-            texts.text("browse.found", {{"count", total}, {"isApproximate", "false"}}));
+    out.add(R"(<div class="found-line quiet"><p class="found">{}</p><a href="{}">{}</a></div>)",
+            texts.text("browse.found", {{"count", total}, {"isApproximate", "false"}}),
+            visit.link("/ranking"), texts.text("browse.howRanked"));
   if (found.hits.empty())
     out.add("{}",
             page_parts::message(

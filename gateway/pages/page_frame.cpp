@@ -137,6 +137,10 @@ void add_footer(html& out, const page_visit& visit) {
   for (const auto& one : visit.cache.legal.data)
     out.add(R"(<a href="{}">{}</a>)", visit.link("/legal/" + std::string{name_of(one.page)}),
             texts.text("legal.pages.", one.page));
+  out.add(R"(<a href="{}">{}</a>)", visit.link("/ranking"), texts.text("browse.howRanked"));
+  if (visit.settings.duties().notices.on)
+    out.add(R"(<a href="{}" rel="nofollow">{}</a>)", visit.link("/report"),
+            texts.text("legal.reportContent"));
   out.add("</div></footer>");
 }
 

@@ -122,6 +122,7 @@ http_response robots_response(const page_visit& visit) {
       "Allow: /v1/media/\nAllow: /v1/market\nAllow: /v1/listings\nAllow: /v1/search\n"
       "Allow: /v1/categories\nAllow: /v1/users/\nAllow: /v1/legal\n"
       "Disallow: /v1/\nDisallow: /sign-in\nDisallow: /support\nDisallow: /report/\n"
+      "Disallow: /notices/\nDisallow: /restrictions/\nDisallow: /tickets/\n"
       "Sitemap: " +
       visit.site + std::string{sitemap_index_path} + '\n';
   return out;

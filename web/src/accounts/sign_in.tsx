@@ -42,6 +42,9 @@ export default function SignIn() {
       <p className="quiet">
         {t.signIn.isNew} <Link to={`/sign-up?next=${encodeURIComponent(next)}`}>{t.signUp.title}</Link>
       </p>
+      <p className="quiet">
+        {t.support.lockedOut} <Link to="/support?from=/sign-in">{t.support.writeToUs}</Link>
+      </p>
     </Page>
   );
 }
@@ -61,6 +64,7 @@ export function SignInForm({ next, knownEmail, onDone }: SignInFormProps) {
     const call = api.POST('/v1/auth/login', { body: { ...login, ...sessionChoices() } });
     const response = await bodyOf(call)
       .catch(renameProblem('unauthenticated', 'wrong_password'))
+      .catch(renameProblem('account_suspended', 'account_banned'))
       .catch(renameProblem('not_verified', 'no_phone'));
     if ('otp_id' in response) return setStep({ login, sent: response });
     enterSession(response);

@@ -62,12 +62,15 @@ function Results({ filters }: { filters: SearchFilters }) {
       <CategoryNavigation chosen={filters.category} counts={first?.facets?.category} />
       {!isMarketEmpty && <Toolbar filters={filters} facets={first?.facets} />}
       <ChosenFilters filters={filters} />
-      <p className="found quiet" aria-live="polite">
-        {!!first?.total &&
-          (first.match === 'partial'
-            ? t.browse.foundPartial({ count: first.total })
-            : t.browse.found({ count: first.total, isApproximate: first.match === 'approximate' }))}
-      </p>
+      <div className="found-line quiet">
+        <p className="found" aria-live="polite">
+          {!!first?.total &&
+            (first.match === 'partial'
+              ? t.browse.foundPartial({ count: first.total })
+              : t.browse.found({ count: first.total, isApproximate: first.match === 'approximate' }))}
+        </p>
+        {!!first?.total && <Link to="/ranking">{t.browse.howRanked}</Link>}
+      </div>
       <Load query={{ ...listings, data: found }} ghost={<Loading shape="card" count={12} />}>
         {(data) =>
           isMarketEmpty ? (

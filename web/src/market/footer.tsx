@@ -11,7 +11,7 @@ import { translate, useStorefront } from './storefront';
 /** The market's name and slogan, with the owner's pages and links and the legal pages. */
 export function Footer() {
   const t = useTexts();
-  const { name, slogan, pages, footer_links } = useStorefront();
+  const { name, slogan, pages, footer_links, duties } = useStorefront();
   const legalPages = useQuery(legalQuery).data?.data ?? [];
   const unlinkedPages = pages.filter(({ id }) => footer_links.every(({ link }) => link !== `/pages/${id}`));
   return (
@@ -35,6 +35,12 @@ export function Footer() {
             {t.legal.pages[page]}
           </Link>
         ))}
+        <Link to="/ranking">{t.browse.howRanked}</Link>
+        {duties.notices.on && (
+          <Link to="/report" rel="nofollow">
+            {t.legal.reportContent}
+          </Link>
+        )}
       </div>
     </footer>
   );

@@ -1,6 +1,6 @@
 /** A decision about one's own content, and the appeal against it. */
 import { useQuery } from '@tanstack/react-query';
-import { useParams } from 'react-router-dom';
+import { Navigate, useParams } from 'react-router-dom';
 
 import { api, bodyOf, serverNow } from '../api/client';
 import { reload } from '../api/queries';
@@ -19,6 +19,7 @@ export default function OwnCase() {
     await bodyOf(api.POST('/v1/cases/{id}/appeal', { params: { path: { id } }, body: { text } }));
     await reload('cases');
   }
+  if (query.data?.restriction_id) return <Navigate to={`/restrictions/${query.data.restriction_id}`} replace />;
   return (
     <Page title={t.caseTitle} width="narrow" above={<BackLink to="/cases" name={t.title} />}>
       <Load query={query}>

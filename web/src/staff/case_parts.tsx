@@ -1,6 +1,7 @@
 /** A moderation case, as far as the server shows it to the viewer. */
 import './case.css';
 
+import type { ReactNode } from 'react';
 import { Link } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
@@ -9,7 +10,8 @@ import { formatRecent } from '../texts/format';
 import { textOf, useTexts } from '../texts/language';
 import { Rows, usePages } from '../ui/rows';
 
-export function CaseFacts({ shown }: { shown: Case }) {
+/** `children` follow the content. */
+export function CaseFacts({ shown, children }: { shown: Case; children?: ReactNode }) {
   const t = useTexts().moderation;
   const { evidence, target, ruling, appeal_ruling } = shown;
   return (
@@ -22,6 +24,7 @@ export function CaseFacts({ shown }: { shown: Case }) {
         {evidence.picture_url && <img src={evidence.picture_url} alt={t.kinds.picture} />}
         {evidence.text}
       </blockquote>
+      {children}
       {(evidence.has_changed || evidence.earlier_text) && <EarlierContents shown={shown} />}
       {shown.reasons.length > 0 && <Statement title={t.matchedRules} text={shown.reasons.join(', ')} />}
       {shown.reports.map(({ reporter, reason, note }) => (

@@ -1,4 +1,4 @@
-/** The people whom one has blocked, and the cases about one's own content. */
+/** The people whom one has blocked, one's restrictions, and the cases about one's own content. */
 import './case.css';
 
 import { useQuery } from '@tanstack/react-query';
@@ -10,6 +10,7 @@ import { textOf, useTexts } from '../texts/language';
 import { BlockButton, blocksQuery } from '../ui/moderation';
 import { BackLink, Load, Page } from '../ui/page';
 import { Rows, usePages } from '../ui/rows';
+import { RestrictionSummary } from './restriction_parts';
 
 export default function Cases() {
   const { moderation: t, account } = useTexts();
@@ -19,6 +20,7 @@ export default function Cases() {
   });
   return (
     <Page title={t.title} width="narrow" above={<BackLink to="/account" name={account.title} />}>
+      <OwnRestrictions />
       <section>
         <h2>{t.blockedPeople}</h2>
         <Load query={blocks}>
@@ -59,5 +61,27 @@ export default function Cases() {
         </Rows>
       </section>
     </Page>
+  );
+}
+
+function OwnRestrictions() {
+  const t = useTexts().restrictions;
+  const query = usePages(['restrictions'], (cursor) =>
+    bodyOf(api.GET('/v1/restrictions', { params: { query: { cursor } } })),
+  );
+  if (!query.data?.length) return null;
+  return (
+    <section>
+      <h2>{t.list}</h2>
+      <Rows query={query}>
+        {(one) => (
+          <li key={one.id}>
+            <Link className="row" to={`/restrictions/${one.id}`}>
+              <RestrictionSummary shown={one} />
+            </Link>
+          </li>
+        )}
+      </Rows>
+    </section>
   );
 }

@@ -7,6 +7,7 @@ import { Icon } from '../ui/icons';
 import { OneOf } from '../ui/next_step';
 import { Rows, usePages } from '../ui/rows';
 import { StaffPage } from '../ui/staff';
+import { PageOfTicket } from './desks/subject';
 import { TicketSummary, TicketThread } from './support_ticket_parts';
 
 export default function SupportDesk() {
@@ -37,7 +38,11 @@ export default function SupportDesk() {
                 <TicketSummary ticket={ticket} />
                 <Icon name="down" />
               </summary>
-              <TicketThread ticket={ticket} isStaff />
+              <TicketThread
+                ticket={ticket}
+                isStaff
+                pageLink={ticket.context && <PageOfTicket page={ticket.context.page} />}
+              />
             </details>
           </li>
         )}

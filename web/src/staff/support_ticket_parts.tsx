@@ -1,6 +1,7 @@
 /** A support ticket, for its user and for staff. */
 import './case.css';
 
+import type { ReactNode } from 'react';
 import { Link } from 'react-router-dom';
 
 import { api, bodyOf, keyed } from '../api/client';
@@ -13,23 +14,34 @@ import { Button } from '../ui/button';
 import { Field, Form } from '../ui/forms/form';
 import { ProblemNote } from '../ui/problem';
 
+const writerOf = ({ visitor, user }: SupportTicket) => visitor?.email ?? user.display_name;
+
 export function TicketSummary({ ticket }: { ticket: SupportTicket }) {
   const t = useTexts().support;
   return (
     <span className="case-row">
       <strong>{ticket.subject}</strong>
       <span className="quiet">
-        {ticket.user.display_name} · {textOf(t.statuses, ticket.status)} · {formatRecent(ticket.changed_at)}
+        {writerOf(ticket)} · {textOf(t.statuses, ticket.status)} · {formatRecent(ticket.changed_at)}
       </span>
     </span>
   );
 }
 
-export function TicketThread({ ticket, isStaff }: { ticket: SupportTicket; isStaff?: boolean }) {
+interface ThreadProps {
+  ticket: SupportTicket;
+  isStaff?: boolean;
+  /** Of a visitor's link. */
+  secret?: string;
+  /** Replaces the plain link to the page from which the ticket was opened. */
+  pageLink?: ReactNode;
+}
+
+export function TicketThread({ ticket, isStaff, secret, pageLink }: ThreadProps) {
   const t = useTexts().support;
   const base = isStaff ? '/v1/admin/support-tickets' : '/v1/support-tickets';
   const path = { id: ticket.id };
-  const { context, user } = ticket;
+  const { context, user, visitor } = ticket;
   const isClosed = ticket.status === 'closed';
   const close = useAction(async () => {
     await bodyOf(api.POST(`${base}/{id}/close`, { params: { path }, body: {} }));
@@ -38,29 +50,31 @@ export function TicketThread({ ticket, isStaff }: { ticket: SupportTicket; isSta
   async function send({ text = '' }: Record<string, string>) {
     // Staff must have seen the latest message, which may be a colleague's answer.
     const header = isStaff ? { ...keyed, 'If-Match': `"v${ticket.version}"` } : keyed;
-    await bodyOf(api.POST(`${base}/{id}/messages`, { params: { path, header }, body: { text } }));
+    const body = { text };
+    if (secret)
+      await bodyOf(
+        api.POST('/v1/visitor/tickets/{id}/messages', { params: { path, header, query: { secret } }, body }),
+      );
+    else await bodyOf(api.POST(`${base}/{id}/messages`, { params: { path, header }, body }));
     await reload('tickets');
   }
   return (
     <div className="case">
       <p className="quiet">
-        {isStaff ? (
+        {isStaff && visitor ? (
+          t.visitorNote
+        ) : isStaff ? (
           <Link to={`/staff/people/${user.id}`}>{user.display_name || user.id}</Link>
         ) : (
           textOf(t.statuses, ticket.status)
         )}
-        {context?.page && (
-          <>
-            {' '}
-            · <Link to={context.page}>{context.page}</Link>
-          </>
-        )}
+        {context?.page && <> · {pageLink ?? <Link to={context.page}>{context.page}</Link>}</>}
         {isStaff && [context?.last_error, context?.user_agent].map((fact) => fact && ` · ${fact}`)}
       </p>
       {ticket.messages.map(({ from_support, text, at }, index) => (
         <div key={index} className={from_support ? 'case-quote from-staff' : 'case-quote'}>
           <p className="quiet">
-            {from_support ? t.desk : user.display_name} · {formatRecent(at)}
+            {from_support ? t.desk : writerOf(ticket)} · {formatRecent(at)}
           </p>
           <p className="written">{text}</p>
         </div>
@@ -72,7 +86,8 @@ export function TicketThread({ ticket, isStaff }: { ticket: SupportTicket; isSta
           onSubmit={send}
           resets
           actions={
-            !isClosed && (
+            !isClosed &&
+            !secret && (
               <Button onPress={() => close.run()} isPending={close.isPending}>
                 {t.close}
               </Button>

@@ -26,6 +26,20 @@ export function ReportButton({ target, item = 0, label }: { target: string; item
   );
 }
 
+export function ModerateLink({ target }: { target: string }) {
+  const t = useTexts();
+  const roles = useMe()?.roles ?? [];
+  if (!roles.includes('moderator') && !roles.includes('administrator')) return null;
+  return (
+    <>
+      {' · '}
+      <Link className="report-link" to={`/staff/moderate/${target}`}>
+        {t.moderation.moderate}
+      </Link>
+    </>
+  );
+}
+
 export function BlockButton({ id }: { id: string }) {
   const t = useTexts();
   const me = useMe();

@@ -1,0 +1,30 @@
+/** Explains the order of search results. It must stay true to search/scoring.hpp and the auction of sponsored places. */
+import '../staff/case.css';
+
+import { useTexts } from '../texts/language';
+import { Page } from '../ui/page';
+
+export default function Ranking() {
+  const { ranking: t, browse } = useTexts();
+  return (
+    <Page title={browse.howRanked} width="narrow">
+      <div className="case explanation">
+        <p>{t.intro}</p>
+        <h2>{browse.sortings.relevance}</h2>
+        <p>{t.matchIntro}</p>
+        <ol>
+          {Object.values(t.match).map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ol>
+        <h2>{t.otherTitle}</h2>
+        <p>{t.other}</p>
+        <h2>{t.sponsoredTitle}</h2>
+        <p>{t.sponsored}</p>
+        <p>{t.auction}</p>
+        <h2>{t.notTitle}</h2>
+        <p>{t.not}</p>
+      </div>
+    </Page>
+  );
+}

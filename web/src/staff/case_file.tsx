@@ -1,0 +1,108 @@
+/** Everything that a moderator reads before a decision: the author, the content, the reports and the past. */
+import { useQuery } from '@tanstack/react-query';
+import { Link } from 'react-router-dom';
+
+import { api, bodyOf } from '../api/client';
+import type { Case } from '../api/types';
+import { categoryName } from '../catalog/category';
+import { formatDate, formatMoney, formatRecent } from '../texts/format';
+import { useToolTexts } from '../texts/tool_texts';
+import { More } from '../ui/more';
+import { ProblemNote } from '../ui/problem';
+import { Rating } from '../ui/rating';
+import { usePages } from '../ui/rows';
+import { CaseFacts } from './case_parts';
+import { PersonsPast } from './past';
+
+export function CaseFile({ shown }: { shown: Case }) {
+  const t = useToolTexts().moderation;
+  const { id, author, target, evidence } = shown;
+  return (
+    <div className="case">
+      <div>
+        <h2 className="case-author">
+          <Link to={`/staff/people/${author.id}`}>{author.display_name || author.id}</Link>
+        </h2>
+        <AuthorFacts id={author.id} />
+      </div>
+      <CaseFacts shown={shown}>{target.kind === 'listing' && <ListingFacts id={id} />}</CaseFacts>
+      <Notices shown={shown} />
+      {evidence.picture_hash && (
+        <p className="quiet">
+          {t.pictureHash}: <code>{evidence.picture_hash}</code>
+        </p>
+      )}
+      <PersonsPast id={author.id} except={id} />
+    </div>
+  );
+}
+
+function AuthorFacts({ id }: { id: string }) {
+  const { caseDesk: t, staff } = useToolTexts();
+  const params = { path: { id } };
+  const account = useQuery({
+    queryKey: ['past', 'account', id],
+    queryFn: () => bodyOf(api.GET('/v1/admin/users/{id}', { params })),
+    staleTime: 0,
+  }).data;
+  const profile = useQuery({
+    queryKey: ['past', 'profile', id],
+    queryFn: () => bodyOf(api.GET('/v1/users/{id}', { params })),
+  }).data;
+  return (
+    <p className="quiet case-author">
+      {account && `${staff.standings[account.standing]} · ${t.memberSince({ day: formatDate(account.created_at) })} `}
+      <Rating of={profile?.rating} />
+    </p>
+  );
+}
+
+function ListingFacts({ id }: { id: string }) {
+  const t = useToolTexts().moderation;
+  const { data } = useQuery({
+    queryKey: ['case listing', id],
+    queryFn: () => bodyOf(api.GET('/v1/admin/cases/{id}/listing', { params: { path: { id } } })),
+    staleTime: 0,
+  });
+  if (!data) return null;
+  return (
+    <div className="case-listing">
+      <strong>{formatMoney(data.price)}</strong>
+      <span className="quiet">{categoryName(data.category)}</span>
+      {data.images.length > 1 && (
+        <div>
+          {data.images.slice(1).map((image) => (
+            <img key={image} src={`/v1/media/${image}/review`} alt={t.kinds.picture} loading="lazy" />
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}
+
+export function useNotices({ id, version }: Case) {
+  return usePages(['case notices', id, version], (cursor) =>
+    bodyOf(api.GET('/v1/admin/cases/{id}/notices', { params: { path: { id }, query: { cursor } } })),
+  );
+}
+
+function Notices({ shown }: { shown: Case }) {
+  const { caseDesk: t, moderation } = useToolTexts();
+  const query = useNotices(shown);
+  return (
+    <>
+      {query.data?.map((one) => (
+        <div key={one.id}>
+          <strong>
+            {one.name ? t.noticeBy({ name: one.name }) : t.anonymousNotice}: {moderation.policies[one.reason]}
+          </strong>
+          {one.is_child_abuse && <ProblemNote>{t.childAbuse}</ProblemNote>}
+          <p className="written">{one.explanation}</p>
+          <p className="quiet">{[one.email, formatRecent(one.received_at)].filter(Boolean).join(' · ')}</p>
+        </div>
+      ))}
+      <ProblemNote error={query.error} />
+      <More query={query} />
+    </>
+  );
+}

@@ -1,0 +1,138 @@
+/** A case that the moderator has claimed. One key decides it. */
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+
+import { api, bodyOf, keyed, Problem } from '../api/client';
+import { reload } from '../api/queries';
+import type { Case, Policy } from '../api/types';
+import { useStorefront } from '../market/storefront';
+import { useToolTexts } from '../texts/tool_texts';
+import { useAction } from '../ui/action';
+import { Button } from '../ui/button';
+import { Field } from '../ui/forms/form';
+import { OneOf } from '../ui/next_step';
+import { notify } from '../ui/notices';
+import { ProblemNote } from '../ui/problem';
+import { CaseFile, useNotices } from './case_file';
+import { firstGround, GroundFields, groundInBody } from './ground_fields';
+
+type Choice = Case['allowed_decisions'][number] | 'skip';
+const keys: Record<Choice, string> = {
+  approve: 'A',
+  reject: 'R',
+  remove: 'R',
+  request_changes: 'C',
+  warn: 'W',
+  suspend: 'Shift+S',
+  skip: 'J',
+};
+
+export const isTaken = (error: unknown) => error instanceof Problem && error.status === 409;
+const release = (id: string) => bodyOf(api.DELETE('/v1/admin/cases/{id}/claim', { params: { path: { id } } }));
+export const claim = (id: string) =>
+  bodyOf(api.POST('/v1/admin/cases/{id}/claim', { params: { path: { id } }, body: {} }));
+
+interface ClaimedCaseProps {
+  shown: Case;
+  onSkip?: () => void;
+  onDone: () => unknown;
+}
+
+export function ClaimedCase({ shown, onSkip, onDone }: ClaimedCaseProps) {
+  const { moderation: t, caseDesk } = useToolTexts();
+  const givesReasons = useStorefront().duties.notices.on;
+  const isAppeal = shown.status === 'appealed';
+  const desk = useRef<HTMLElement>(null);
+  const policies = Object.keys(t.policies) as Policy[];
+  const [chosenPolicy, setPolicy] = useState<Policy>();
+  const noticed = useNotices(shown).data?.[0]?.reason;
+  const policy = chosenPolicy ?? shown.ruling?.policy_ref ?? shown.reports.at(-1)?.reason ?? noticed ?? 'other';
+  const [note, setNote] = useState('');
+  const [ground, setGround] = useState(firstGround);
+  const [lacksReasons, setLacksReasons] = useState(false);
+  const choices: Choice[] = [...shown.allowed_decisions, 'skip'];
+  const names = isAppeal ? { ...t.choices, ...t.appealChoices } : t.choices;
+  useEffect(() => desk.current?.focus({ preventScroll: true }), []);
+
+  const choose = useAction(async (decision: Choice) => {
+    const restricts = givesReasons && !['approve', 'warn', 'skip'].includes(decision);
+    const isIncomplete = restricts && (!note.trim() || (ground.ground === 'law' && !ground.reference.trim()));
+    setLacksReasons(isIncomplete);
+    if (isIncomplete) return desk.current?.querySelector('textarea')?.focus();
+    try {
+      if (decision === 'skip') await release(shown.id).then(onSkip);
+      else {
+        const body = {
+          decision,
+          policy_ref: decision === 'approve' ? undefined : policy,
+          note: note.trim() || undefined,
+          ...(restricts && !isAppeal && groundInBody(ground)),
+        };
+        await bodyOf(
+          api.POST('/v1/admin/cases/{id}/decide', { params: { path: { id: shown.id }, header: keyed }, body }),
+        );
+      }
+    } catch (error) {
+      if (!isTaken(error)) throw error;
+      notify(t.leaseLost);
+    }
+    void reload('case queue');
+    await onDone();
+  });
+
+  function onKey(event: KeyboardEvent) {
+    if (event.key === 'Escape') return desk.current?.focus();
+    const isTyping = event.target instanceof HTMLElement && event.target.matches('textarea, [type=text]');
+    if (isTyping || event.repeat || event.ctrlKey || event.metaKey || event.altKey || choose.isPending) return;
+    const pressed = (event.shiftKey ? 'Shift+' : '') + event.key.toUpperCase();
+    const choice = choices.find((one) => keys[one] === pressed);
+    const numbered = policies[Number(event.key) - 1];
+    if (choice) choose.run(choice);
+    else if (numbered) setPolicy(numbered);
+    else if (pressed === 'N') desk.current?.querySelector('textarea')?.focus();
+    else return;
+    event.preventDefault();
+  }
+
+  return (
+    <article
+      ref={desk}
+      className="case-desk two-columns"
+      tabIndex={-1}
+      aria-label={t.kinds[shown.target.kind]}
+      onKeyDownCapture={onKey}
+    >
+      <CaseFile shown={shown} />
+      <div className="summary">
+        <OneOf
+          name="policy"
+          label={t.reason}
+          value={policy}
+          onChange={(chosen) => setPolicy(chosen as Policy)}
+          choices={Object.fromEntries(policies.map((one, index) => [one, `${index + 1} · ${t.policies[one]}`]))}
+        />
+        <Field
+          label={givesReasons ? caseDesk.facts : t.note}
+          hint={givesReasons ? `${caseDesk.factsHint} ${t.noteHint}` : t.noteHint}
+          rows={2}
+          maxLength={1000}
+          value={note}
+          onChange={setNote}
+        />
+        {givesReasons && !isAppeal && <GroundFields value={ground} onChange={setGround} />}
+        <div className="buttons">
+          {choices.map((one) => (
+            <Button
+              key={one}
+              kind={one === 'approve' ? 'primary' : 'secondary'}
+              isPending={choose.isPending}
+              onPress={() => choose.run(one)}
+            >
+              {names[one]} <kbd>{keys[one]}</kbd>
+            </Button>
+          ))}
+        </div>
+        <ProblemNote error={choose.error}>{lacksReasons ? caseDesk.lacksReasons : undefined}</ProblemNote>
+      </div>
+    </article>
+  );
+}

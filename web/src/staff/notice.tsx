@@ -1,0 +1,47 @@
+/** The receipt for a visitor's notice, and later the decision on it. */
+import './case.css';
+
+import { useQuery } from '@tanstack/react-query';
+import { Link } from 'react-router-dom';
+
+import { api, bodyOf } from '../api/client';
+import { formatDate } from '../texts/format';
+import { useTexts } from '../texts/language';
+import { Load, Page } from '../ui/page';
+import { useSecretLink } from './secret_link';
+
+export default function OwnNotice() {
+  const { notices: t, moderation, support } = useTexts();
+  const params = useSecretLink();
+  const query = useQuery({
+    queryKey: ['notices', params],
+    queryFn: () => bodyOf(api.GET('/v1/notices/{id}', { params })),
+    refetchInterval: 15_000,
+    staleTime: 0,
+  });
+  return (
+    <Page title={t.title} width="narrow">
+      <Load query={query}>
+        {({ outcome, is_mailed, email, kind, link, reason, explanation, received_at }) => (
+          <div className="case">
+            <div className="summary" role="status">
+              <h2>{outcome ? t.outcomes[outcome] : t.received}</h2>
+              {!outcome && <p>{is_mailed && email ? t.mailed({ email }) : t.keepLink}</p>}
+              {outcome && <p>{t.thanks}</p>}
+            </div>
+            <p className="quiet">
+              {link && outcome !== 'removed' ? <Link to={link}>{moderation.kinds[kind]}</Link> : moderation.kinds[kind]}{' '}
+              · {moderation.policies[reason]} · {formatDate(received_at)}
+            </p>
+            <blockquote className="case-quote written">{explanation}</blockquote>
+            {outcome === 'kept' && (
+              <p>
+                {t.redress} <Link to={`/support?from=/notices/${params.path.id}`}>{support.contact}</Link>
+              </p>
+            )}
+          </div>
+        )}
+      </Load>
+    </Page>
+  );
+}

@@ -1,0 +1,66 @@
+/** The objections that moderators have had to a person's content and account. */
+import './case.css';
+
+import { Link } from 'react-router-dom';
+
+import { api, bodyOf } from '../api/client';
+import { formatDate } from '../texts/format';
+import { textOf } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
+import { More } from '../ui/more';
+import { Load } from '../ui/page';
+import { usePages } from '../ui/rows';
+import { RestrictionSummary } from './restriction_parts';
+
+/** `except` is the case or the restriction that the page shows already. */
+export function PersonsPast({ id, except }: { id: string; except?: string }) {
+  const { caseDesk: t, moderation } = useToolTexts();
+  const cases = usePages(['past', 'cases', id], (cursor) =>
+    bodyOf(api.GET('/v1/admin/users/{id}/cases', { params: { path: { id }, query: { cursor } } })),
+  );
+  const restrictions = usePages(['past', 'restrictions', id], (cursor) =>
+    bodyOf(api.GET('/v1/admin/users/{id}/restrictions', { params: { path: { id }, query: { cursor } } })),
+  );
+  // A restriction of content is listed as its case.
+  const ofAccount = restrictions.data?.filter((one) => !one.statement.content && one.id !== except) ?? [];
+  return (
+    <section aria-labelledby="past">
+      <h2 id="past">{t.past}</h2>
+      <Load query={cases}>
+        {(all) => {
+          const objected = all.filter((one) => one.id !== except && one.ruling && one.ruling.decision !== 'approve');
+          if (objected.length + ofAccount.length === 0) return <p className="quiet">{t.noPast}</p>;
+          return (
+            <ul className="rows">
+              {ofAccount.map((one) => (
+                <li key={one.id}>
+                  <Link className="row" to={`/staff/cases/appeals/${one.id}`}>
+                    <RestrictionSummary shown={one} />
+                  </Link>
+                </li>
+              ))}
+              {objected.map(({ id: caseId, ruling, evidence, target, status, changed_at }) => (
+                <li key={caseId}>
+                  <Link className="row" to={`/staff/cases/${caseId}`}>
+                    <span className="case-row">
+                      <strong>
+                        {ruling && moderation.decisions[ruling.decision]}:{' '}
+                        {evidence.text.split('\n')[0] || moderation.kinds[target.kind]}
+                      </strong>
+                      <span className="quiet">
+                        {ruling?.policy_ref && `${moderation.policies[ruling.policy_ref]} · `}
+                        {textOf(moderation.statuses, status)} · {formatDate(changed_at)}
+                      </span>
+                    </span>
+                  </Link>
+                </li>
+              ))}
+            </ul>
+          );
+        }}
+      </Load>
+      <More query={cases} />
+      <More query={restrictions} />
+    </section>
+  );
+}

@@ -1,0 +1,68 @@
+/** The statement of reasons for one's own restriction, and the appeal. The link of its e-mail needs no session. */
+import { useQuery } from '@tanstack/react-query';
+import { Link, Navigate } from 'react-router-dom';
+
+import { api, bodyOf, serverNow } from '../api/client';
+import { reload, useMe } from '../api/queries';
+import { formatDate } from '../texts/format';
+import { textOf, useTexts } from '../texts/language';
+import { Field, Form } from '../ui/forms/form';
+import { Load, Page } from '../ui/page';
+import { StatementOfReasons } from './restriction_parts';
+import { useSecretLink } from './secret_link';
+
+export default function OwnRestriction() {
+  const { restrictions: t, moderation, support } = useTexts();
+  const params = useSecretLink();
+  const { path } = params;
+  const hasSecret = params.query.secret !== '';
+  const page = `/restrictions/${path.id}`;
+  const needsSignIn = useMe() === null && !hasSecret;
+  const query = useQuery({
+    queryKey: ['restrictions', params],
+    queryFn: () =>
+      hasSecret
+        ? bodyOf(api.GET('/v1/visitor/restrictions/{id}', { params }))
+        : bodyOf(api.GET('/v1/restrictions/{id}', { params: { path } })),
+    enabled: !needsSignIn,
+    refetchInterval: 15_000,
+    staleTime: 0,
+  });
+  async function appeal({ text = '' }: Record<string, string>) {
+    if (hasSecret) await bodyOf(api.POST('/v1/visitor/restrictions/{id}/appeal', { params, body: { text } }));
+    else await bodyOf(api.POST('/v1/restrictions/{id}/appeal', { params: { path }, body: { text } }));
+    await reload('restrictions');
+  }
+  if (needsSignIn) return <Navigate to={`/sign-in?next=${encodeURIComponent(page)}`} replace />;
+  return (
+    <Page title={query.data ? t.measures[query.data.statement.measure] : t.title} width="narrow">
+      <Load query={query}>
+        {(shown) => (
+          <div className="case">
+            <p role="status">
+              {t.title} · <strong>{textOf(t.statuses, shown.status)}</strong>
+            </p>
+            <StatementOfReasons shown={shown} />
+            {shown.appeal_until && Date.parse(shown.appeal_until) > serverNow() && (
+              <Form draft={`appeal ${path.id}`} submit={moderation.sendAppeal} onSubmit={appeal}>
+                <Field
+                  name="text"
+                  label={moderation.appealText}
+                  hint={moderation.appealHint({ day: formatDate(shown.appeal_until) })}
+                  rows={3}
+                  maxLength={1000}
+                  isRequired
+                />
+              </Form>
+            )}
+            {shown.status !== 'reversed' && (
+              <p className="quiet">
+                {t.redress} <Link to={`/support?from=${page}`}>{support.contact}</Link>
+              </p>
+            )}
+          </div>
+        )}
+      </Load>
+    </Page>
+  );
+}
