@@ -1,4 +1,6 @@
 /** One account as staff see it, with what their role may do to it. */
+import './staff_person.css';
+
 import { useQuery } from '@tanstack/react-query';
 import { Link, useParams } from 'react-router-dom';
 
@@ -6,14 +8,16 @@ import { api, bodyOf } from '../api/client';
 import { reload, useMe } from '../api/queries';
 import type { components } from '../api/schema';
 import { startActing } from '../api/session';
+import { useStorefront } from '../market/storefront';
+import { PersonTrade } from '../office/person_trade';
 import { useToolTexts } from '../texts/tool_texts';
 import { Checkboxes, choicesOf, formatMoment } from '../ui/access';
-import { Button } from '../ui/button';
 import { Form } from '../ui/forms/form';
 import { notify } from '../ui/notices';
-import { Load } from '../ui/page';
-import { Select } from '../ui/forms/select';
+import { BackLink, Load } from '../ui/page';
 import { StaffPage, staffRoles, useHasRole } from '../ui/staff';
+import { PersonsPast } from './past';
+import { Standing } from './standing';
 
 type Account = components['schemas']['user_view'];
 
@@ -28,34 +32,26 @@ export default function StaffPerson() {
     staleTime: 0,
   });
   return (
-    <StaffPage title={query.data?.display_name ?? t.people}>
+    <StaffPage
+      title={query.data?.display_name ?? t.people}
+      width="wide"
+      above={<BackLink to="/staff/people" name={t.people} />}
+    >
       <Load query={query}>
         {(account) => (
-          <div className="access">
-            <div className="summary">
-              <strong role="status">
-                {t.standings[account.standing]}
-                {account.standing_reason && `: ${t.reasons[account.standing_reason]}`}
-              </strong>
-              <p>
-                {account.email} · {t.since({ time: formatMoment(account.created_at) })}
-              </p>
-              <div className="buttons">
-                <Link className="button" to={`/people/${id}`}>
-                  {t.profile}
-                </Link>
-                {hasRole('administrator') && (
-                  <Link className="button" to={`/staff/audit-log?about=${id}`}>
-                    {t.history}
-                  </Link>
-                )}
-              </div>
+          <div className="staff-person">
+            <Summary {...account} />
+            <div>
+              <PersonTrade id={id} isSeller={account.capabilities.includes('seller')} />
+              {hasRole('moderator') && <PersonsPast id={id} />}
             </div>
-            {hasRole('moderator') && account.roles.length === 0 && <Standing {...account} />}
-            {hasRole('support') && account.roles.length === 0 && account.standing !== 'banned' && (
-              <ActAs {...account} />
-            )}
-            {hasRole('administrator') && account.standing === 'good' && id !== me.id && <Roles {...account} />}
+            <div className="access">
+              {hasRole('moderator') && account.roles.length === 0 && <Standing {...account} />}
+              {hasRole('support') && account.roles.length === 0 && account.standing !== 'banned' && (
+                <ActAs {...account} />
+              )}
+              {hasRole('administrator') && account.standing === 'good' && id !== me.id && <Roles {...account} />}
+            </div>
           </div>
         )}
       </Load>
@@ -63,44 +59,29 @@ export default function StaffPerson() {
   );
 }
 
-function Standing({ id, standing, standing_reason }: Account) {
-  const t = useToolTexts().staff;
-  async function change({ reason, ban }: Record<string, string>) {
-    const params = { path: { id } };
-    const body = { reason: reason as keyof typeof t.reasons };
-    if (ban) await bodyOf(api.POST('/v1/admin/users/{id}/ban', { params, body }));
-    else if (standing === 'good') await bodyOf(api.POST('/v1/admin/users/{id}/suspend', { params, body }));
-    else await bodyOf(api.POST('/v1/admin/users/{id}/reinstate', { params, body: {} }));
-    await reload('staff person');
-  }
-  const canBan = standing !== 'banned';
+function Summary({ id, standing, standing_reason, email, created_at, capabilities }: Account) {
+  const { staff: t, accounting } = useToolTexts();
+  const hasRole = useHasRole();
+  const hasInvoices = useStorefront().duties.invoices.on;
+  const isSeller = capabilities.includes('seller');
   return (
-    <section aria-labelledby="standing">
-      <h2 id="standing">{t.restrict}</h2>
-      <Form
-        submit={standing === 'good' ? t.suspend : t.reinstate}
-        isSecondary
-        onSubmit={change}
-        actions={
-          canBan && (
-            <Button type="submit" name="ban" value="yes">
-              {t.ban}
-            </Button>
-          )
-        }
-      >
-        <p className="quiet">{t.restrictHint}</p>
-        {canBan && (
-          <Select
-            name="reason"
-            label={t.reason}
-            choices={choicesOf(t.reasons)}
-            defaultValue={standing_reason ?? undefined}
-            isRequired
-          />
+    <div className="summary">
+      <strong role="status">
+        {t.standings[standing]}
+        {standing_reason && `: ${t.reasons[standing_reason]}`}
+      </strong>
+      <p>
+        {email} · {t.since({ time: formatMoment(created_at) })}
+      </p>
+      <nav aria-label={t.people}>
+        <Link to={`/people/${id}`}>{t.profile}</Link>
+        {hasRole('administrator') && <Link to={`/staff/audit-log?about=${id}`}>{t.history}</Link>}
+        {isSeller && hasRole('support') && <Link to="statement">{accounting.statement.title}</Link>}
+        {hasInvoices && hasRole('administrator') && (
+          <Link to={`/staff/books/invoices/${id}`}>{accounting.invoices.title}</Link>
         )}
-      </Form>
-    </section>
+      </nav>
+    </div>
   );
 }
 
