@@ -78,6 +78,7 @@ class cell_converter {
     convert_prices();
     convert_delivery();
     convert_location();
+    convert_product_safety();
     convert_category_fields();
     if (cells_.contains("allow_offers")) put("allow_offers", is_yes("allow_offers"));
     if (!refusal_.errors.empty()) return refusal_;
@@ -203,6 +204,18 @@ class cell_converter {
     if (latitude) location.coordinates = coordinates{*latitude, *longitude};
     if (cells_.contains("country")) location.country = upper_case("country");
     put("location", location);
+  }
+
+  void convert_product_safety() {
+    listing::safety_details safety;
+    const auto* column = std::begin(safety_columns);
+    listing::for_each_safety_text(safety, [&](std::string_view name, std::string& value) {
+      const auto found = cells_.find(*column++);
+      if (found == cells_.end()) return;
+      value = name == "product_identifier" ? on_one_line(found->second)
+                                           : with_line_feeds(found->second);
+    });
+    if (safety != listing::safety_details{}) put("product_safety", safety);
   }
 
   void convert_category_fields() {

@@ -24,7 +24,8 @@ std::string json_line_of(const listing::view& one) {
       write_json_member(line, member.name,
                         location_without_country{location->place.value, location->coordinates});
     else if ((member.name != "fields" || one.details.fields) &&
-             (member.name != "delivery" || one.details.delivery))
+             (member.name != "delivery" || one.details.delivery) &&
+             (member.name != "product_safety" || one.details.product_safety))
       write_json_member(line, member.name, member.of(&one.details));
   });
   write_json_member(line, "quantity", one.quantity);
@@ -122,6 +123,10 @@ cells writer::cells_of(const listing::view& one) const {
   }
   if (details.location && details.location->country)
     out["country"] = details.location->country->value;
+  if (const auto* column = std::begin(safety_columns); details.product_safety)
+    listing::for_each_safety_text(
+        *details.product_safety,
+        [&](std::string_view, const std::string& value) { out[std::string{*column++}] = value; });
   if (details.fields)
     for (const auto& [id, value] : *details.fields) {
       const auto column = std::string{field_column_prefix} + id;

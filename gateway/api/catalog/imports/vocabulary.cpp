@@ -39,6 +39,14 @@ constexpr other_words column_words[] = {
     {"latitude", "latitude|Breitengrad|latitud"},
     {"longitude", "longitude|Längengrad|longitud geográfica"},
     {"country", "country|Land|pays|país"},
+    {"manufacturer_address",
+     "manufacturer and address|Hersteller und Anschrift|fabricant et adresse|"
+     "fabricante y dirección"},
+    {"responsible_person",
+     "responsible person|verantwortliche Person|personne responsable|persona responsable"},
+    {"product_identifier",
+     "product identifier|Produktkennung|identifiant du produit|identificador del producto"},
+    {"warnings", "warnings|Warnhinweise|avertissements|advertencias"},
     {"status", "status|statut|situación"},
     {"sku", "SKU|article number|Artikelnummer|référence|referencia"},
     {"pictures",
@@ -158,7 +166,8 @@ void vocabulary::add_owners_words(const market::market_language& language) {
 bool vocabulary::is_column(std::string_view name) const {
   return std::ranges::count(exported_columns, name) > 0 || name == "country" || name == "sku" ||
          name == "pictures" || name == "parcel_size" || name == "ships_from" ||
-         name == "ships_to" || fields_.has_column(name);
+         name == "ships_to" || fields_.has_column(name) ||
+         std::ranges::count(safety_columns, name) > 0;
 }
 
 std::optional<std::string> vocabulary::find_condition(std::string_view cell) const {

@@ -31,6 +31,10 @@ inline constexpr std::string_view exported_columns[] = {"id",
                                                         "available",
                                                         "status"};
 inline constexpr std::string_view required_columns[] = {"title", "category", "condition", "price"};
+/// In the order of the members of `listing::safety_details`. A plain "manufacturer" is the brand in
+/// the files of many shops, so that column has another name.
+inline constexpr std::string_view safety_columns[] = {"manufacturer_address", "responsible_person",
+                                                      "product_identifier", "warnings"};
 inline constexpr int degree_decimals = 6;
 
 using cells = std::map<std::string, std::string, std::less<>>;  ///< by column
