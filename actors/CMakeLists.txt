@@ -3,6 +3,7 @@ add_library(resalehub_entity STATIC
   entity/caller.cpp
   entity/entity.cpp
   entity/feed.cpp
+  entity/figures.cpp
   entity/index_rule.cpp
   entity/row_key.cpp
   entity/state_machine.cpp
@@ -59,6 +60,11 @@ add_library(resalehub_runtime STATIC
   runtime/row_slots.cpp
   runtime/stored_entity.cpp
   runtime/stored_rows.cpp
+  runtime/totals/fill_step.cpp
+  runtime/totals/fill_sweep.cpp
+  runtime/totals/filled_ranges.cpp
+  runtime/totals/partition_totals.cpp
+  runtime/totals/totals_rows.cpp
 )
 target_link_libraries(resalehub_runtime PUBLIC resalehub_entity resalehub_storage caf_core)
 
@@ -88,17 +94,26 @@ extern const std::string_view synonyms_json = R"json({@SYNONYMS@})json";
 
 # The rules of the market.
 add_library(resalehub_actors STATIC
+  accounting/billing.cpp
+  accounting/invoice.cpp
+  accounting/invoice_series.cpp
+  accounting/movements.cpp
+  accounting/seller_report.cpp
+  accounting/tax_identity.cpp
+  accounting/tax_record.cpp
   accounts/admission.cpp
   accounts/consents.cpp
   accounts/deletion.cpp
   accounts/email_claim.cpp
   accounts/one_time_code.cpp
   accounts/quota.cpp
+  accounts/staff_alert.cpp
   accounts/user.cpp
   accounts/user_access_rules.cpp
   accounts/user_address.cpp
   accounts/user_name.cpp
   accounts/user_queries.cpp
+  accounts/user_seller.cpp
   accounts/user_sign_in_rules.cpp
   catalog/delivery_ways.cpp
   catalog/import_job.cpp
@@ -140,9 +155,15 @@ add_library(resalehub_actors STATIC
   market/missed_searches.cpp
   market/palette.cpp
   market/presets.cpp
+  market/restriction_commands.cpp
   market/settings_check.cpp
+  office/list_rows.cpp
+  office/totals.cpp
   shipping/shipment.cpp
+  staff/case_reasons.cpp
+  staff/content_notice.cpp
   staff/moderation_case.cpp
+  staff/restriction.cpp
   staff/support_ticket.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/preset_files.cpp
   entity_kinds.cpp
@@ -163,6 +184,7 @@ add_library(resalehub_actors STATIC
   money/payout.cpp
   money/payout_account.cpp
   money/provider_event.cpp
+  money/yearly_sales.cpp
   promotion/auction.cpp
   promotion/campaign.cpp
   staff/approval.cpp
@@ -194,9 +216,13 @@ add_library(resalehub_actors STATIC
   trade/sale_line.cpp
   trade/sale_terms.cpp
   trade/tracking_links.cpp
+  trade/sellers/withdrawal.cpp
   verify/comparisons.cpp
   verify/external_sort.cpp
   verify/invariants.cpp
+  verify/invoice_checks.cpp
+  verify/seller_report_checks.cpp
+  verify/totals_checks.cpp
   verify/verifier.cpp
 )
 target_link_libraries(resalehub_actors PUBLIC resalehub_entity)

@@ -46,6 +46,7 @@ RESALEHUB_BUG(backup_unpaused, "a partition keeps committing while a backup take
 RESALEHUB_BUG(fan_out_not_retried, "events that an account's event log has not accepted are skipped")
 RESALEHUB_BUG(feed_barrier_ignored, "the events of a moved entity do not wait for those in its previous partition")
 RESALEHUB_BUG(moved_slots_unchecked, "a list is merged from partitions whose slots overlap or leave a gap")
+RESALEHUB_BUG(moved_slots_counted_again, "the target of a split or merge adds the adopted entities to the totals again")
 RESALEHUB_BUG(feed_duplicates_appended, "an account's event log appends repeated events again")
 RESALEHUB_BUG(erased_entity_stays_loaded, "an entity keeps its state in memory when personal data is erased")
 RESALEHUB_BUG(move_misses_writes, "a split or merge does not copy what is written during its scan")
@@ -67,3 +68,4 @@ RESALEHUB_BUG(transfer_repeated, "a payout that has waited for its transfer to a
 RESALEHUB_BUG(earning_claimed_twice, "a payout leaves the earnings that it claims in the balance")
 RESALEHUB_BUG(bundle_partly_reserved, "an offer keeps the other items of a bundle when one cannot be reserved")
 RESALEHUB_BUG(label_bought_twice, "a shipment that has waited for its label orders it again with a new key")
+RESALEHUB_BUG(invoice_issued_twice, "a series issues the documents of a month again when the request is repeated")

@@ -84,6 +84,8 @@ RESALEHUB_CODE(money_open, 409, false, "The account still has open orders or mon
                "Wait until the orders are closed and the balance is paid out, then try again.")
 RESALEHUB_CODE(price_changed, 409, false, "The price has changed",
     "Show the new price, which is in the member meta, and ask the buyer to confirm it.")
+RESALEHUB_CODE(seller_changed, 409, false, "The seller has become private or a business",
+    "Read the seller's profile again, show it, and ask the buyer to confirm the purchase.")
 RESALEHUB_CODE(payment_pending, 409, false, "The bank takes days to complete this payment",
     "Wait. The items stay reserved, and the checkout completes by itself when the money arrives.")
 RESALEHUB_CODE(checkout_completed, 409, false, "The purchase is already complete",

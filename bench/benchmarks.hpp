@@ -21,6 +21,7 @@ void measure_search_meilisearch(const settings& all, report& into);
 void measure_search_fields(const settings& all, report& into);
 void measure_search_rebuild(const settings& all, report& into);
 void measure_memory(const settings& all, report& into);
+void measure_office(const settings& all, report& into);
 
 // -- several nodes on this machine ----------------------------------------------------------------
 

@@ -41,6 +41,8 @@ constexpr benchmark benchmarks[] = {
     {"memory",
      "bytes of memory per entity and per connection; a million listings on a node with 512 MB",
      measure_memory},
+    {"office", "overview, lists and export with 300,000 orders, compared with 30,000",
+     measure_office},
     {"search.queries", "searches per second, compared with the index alone",
      measure_search_queries},
     {"search.visible", "time until a search finds a change", measure_search_visible},
@@ -133,6 +135,9 @@ int main(int count, char** arguments) {
   app.add_option("--listings", all.listings, "listings created by `memory`")
       ->capture_default_str()
       ->check(CLI::PositiveNumber);
+  app.add_option("--orders", all.orders, "orders in the large market of `office`")
+      ->capture_default_str()
+      ->check(CLI::Range(5'000, 100'000'000));
   app.add_option("--idle", all.idle_connections, "idle WebSockets opened by `memory`")
       ->capture_default_str()
       ->check(CLI::PositiveNumber);

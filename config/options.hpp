@@ -127,6 +127,13 @@ struct options {
       7'776'000'000,
       {0, no_limit},
       "Public events are deleted from the feeds at this age. 0: they are kept."};
+  option<milliseconds> retention_visitors_ms{
+      all,
+      "retention.visitors_ms",
+      15'552'000'000,
+      {0, no_limit},
+      "A visitor's ticket or decided notice is deleted after this time without a change, also in "
+      "an older market. 0: it is kept."};
 
   // -- deletion of accounts -----------------------------------------------------------------------
   option<milliseconds> accounts_deletion_grace_ms{
@@ -197,7 +204,7 @@ struct options {
       "that clients of the admin listener must present."};
   option<bool> admin_moves_money{
       all, "admin.moves_money", true,
-      "Whether one operator can refund, decide disputes and change payouts at the admin listener. "
+      "Whether one operator or administrator can refund, decide disputes and change payouts alone. "
       "If not, this always takes two members of staff."};
 
   // -- limits of an HTTP connection ---------------------------------------------------------------
@@ -848,6 +855,18 @@ struct options {
       600'000,
       {100, 86'400'000},
       "How long a case is reserved for the moderator who has claimed it."};
+  option<std::int64_t> moderation_visitor_requests_per_h{
+      all,
+      "moderation.visitor_requests_per_h",
+      10,
+      {1, 1'000'000},
+      "Notices, and tickets, that one network address may send in an hour without an account."};
+  option<std::int64_t> moderation_visitor_receipts_per_day{
+      all,
+      "moderation.visitor_receipts_per_day",
+      5,
+      {1, 1'000'000},
+      "Receipts for such notices and tickets that one mailbox gets in a day."};
   option<std::vector<std::string>> questions_blocked_words{
       all,
       "questions.blocked_words",

@@ -99,6 +99,11 @@ target_compile_options(resalehub_routing PUBLIC -Wno-mismatched-new-delete)
 
 # The handlers of the API, and the shop.
 add_library(resalehub_gateway STATIC
+  api/accounting/invoices.cpp
+  api/accounting/journal.cpp
+  api/accounting/seller_report.cpp
+  api/accounting/seller_report_file.cpp
+  api/accounting/statements.cpp
   api/accounts/api_keys.cpp
   api/accounts/export_archive.cpp
   api/accounts/one_time_codes.cpp
@@ -175,6 +180,11 @@ add_library(resalehub_gateway STATIC
   api/money/provider_books.cpp
   api/money/provider_events.cpp
   api/money/sandbox_payments.cpp
+  api/office/list_items.cpp
+  api/office/list_reader.cpp
+  api/office/lists.cpp
+  api/office/overview.cpp
+  api/office/overview_sums.cpp
   api/operations/backups.cpp
   api/operations/cluster_admin.cpp
   api/operations/documentation.cpp
@@ -191,6 +201,8 @@ add_library(resalehub_gateway STATIC
   api/search_aids/place_lookup.cpp
   api/search_aids/places.cpp
   api/search_aids/towns.cpp
+  api/shared/csv_writer.cpp
+  api/shared/download.cpp
   api/shared/message_catalog.cpp
   api/shared/message_checks.cpp
   api/shared/message_files.cpp
@@ -200,6 +212,7 @@ add_library(resalehub_gateway STATIC
   api/shared/message_values.cpp
   api/shared/picture_files.cpp
   api/shared/screening.cpp
+  api/shared/secret_link.cpp
   api/shared/sms_text.cpp
   api/shipping/carrier_calls.cpp
   api/shipping/carriers.cpp
@@ -207,10 +220,13 @@ add_library(resalehub_gateway STATIC
   api/shipping/shipments.cpp
   api/staff/approvals.cpp
   api/staff/audit_log.cpp
+  api/staff/content_notices.cpp
   api/staff/moderation_cases.cpp
   api/staff/moderation_rules.cpp
+  api/staff/restrictions.cpp
   api/staff/staff.cpp
   api/staff/support_tickets.cpp
+  api/staff/visitors.cpp
   api/trade/bundle_discounts.cpp
   api/trade/carts.cpp
   api/trade/checkouts.cpp
@@ -219,6 +235,7 @@ add_library(resalehub_gateway STATIC
   api/trade/offers.cpp
   api/trade/order_records.cpp
   api/trade/orders.cpp
+  api/trade/seller_kinds.cpp
   gateway.cpp
   gateway_settings.cpp
   pages/addresses.cpp
@@ -237,6 +254,7 @@ add_library(resalehub_gateway STATIC
   pages/person_page.cpp
   pages/product_data.cpp
   pages/product_feed.cpp
+  pages/seller_parts.cpp
   pages/shop_build.cpp
   pages/sitemap.cpp
   pages/text_pages.cpp

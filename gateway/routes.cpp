@@ -17,9 +17,13 @@ api_resource search_routes();
 api_resource sold_price_routes();
 api_resource api_key_routes();
 api_resource staff_routes();
+api_resource list_routes();
 api_resource audit_log_routes();
+api_resource overview_routes();
 api_resource book_routes();
 api_resource fee_routes();
+api_resource journal_routes();
+api_resource statement_routes();
 api_resource live_channel_routes();
 api_resource documentation_routes();
 api_resource monitoring_routes();
@@ -52,14 +56,17 @@ const std::vector<api_resource>& api_resources() {
   static const std::vector<api_resource> all = [] {
     std::vector<api_resource> out;
     for (auto* const function :
-         {session_routes, api_key_routes, staff_routes, audit_log_routes,
+         {session_routes,       api_key_routes,         staff_routes,
+          list_routes,          audit_log_routes,       overview_routes,
 #define ENTITY_KIND(kind, routes_function) routes_function,
 #include "actors/entity_kinds.inc"
 #undef ENTITY_KIND
-          mail_status_routes, public_settings_routes, market_picture_routes, going_live_routes,
-          search_routes, sold_price_routes, live_channel_routes, documentation_routes,
-          monitoring_routes, cluster_admin_routes, backup_routes, book_routes, fee_routes,
-          carrier_routes, sandbox_payment_routes})
+          mail_status_routes,   public_settings_routes, market_picture_routes,
+          going_live_routes,    search_routes,          sold_price_routes,
+          live_channel_routes,  documentation_routes,   monitoring_routes,
+          cluster_admin_routes, backup_routes,          book_routes,
+          fee_routes,           journal_routes,         statement_routes,
+          carrier_routes,       sandbox_payment_routes})
       if (auto one = function(); !one.routes.empty()) out.push_back(std::move(one));
     for (auto& group : out) complete_routes(group);
     return out;

@@ -13,7 +13,7 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 
 AREAS = ["market", "accounts", "catalog", "money", "shipping", "trade", "community", "promotion",
-         "staff", "integration"]
+         "accounting", "staff", "office", "integration"]
 # A folder may include itself and the folders above it in this list.
 FOLDERS = [
     "base", "config", "storage",

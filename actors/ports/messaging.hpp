@@ -43,10 +43,13 @@ struct notice_fields {
   /// and name are looked up when the notice is shown, so no notice keeps them after an erasure.
   std::optional<resalehub::listing_id> listing_id;
   std::optional<user_id> person_id;
+  std::optional<std::string> order_number;  ///< this and the next two: for a withdrawal
+  std::optional<std::string> withdrawn_items;
+  std::optional<instant> withdrawn_at;
 };
 RESALEHUB_DESCRIBE(notice_fields, amount, carrier, deadline_at, title, tracking_number, url,
                    buyer_price, seller_gets, cause, pieces, piece_price, bundle_size, outcome,
-                   refund, listing_id, person_id)
+                   refund, listing_id, person_id, order_number, withdrawn_items, withdrawn_at)
 using notice_values = partial<notice_fields>;
 
 /// One piece of news, in no particular language.

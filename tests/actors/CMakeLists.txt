@@ -1,4 +1,6 @@
 resalehub_test(actors
+  accounting/invoices_test.cpp
+  accounting/seller_report_test.cpp
   accounts/admission_test.cpp
   accounts/consents_test.cpp
   accounts/deletion_test.cpp
@@ -49,7 +51,9 @@ resalehub_test(actors
   promotion/campaign_test.cpp
   shipping/shipment_test.cpp
   staff/approval_test.cpp
+  staff/content_notice_test.cpp
   staff/moderation_case_test.cpp
+  staff/restriction_test.cpp
   staff/rule_book_test.cpp
   staff/support_ticket_test.cpp
   trade/bundle_discount_test.cpp
@@ -90,8 +94,10 @@ resalehub_test(runtime
   runtime/pending_requests_test.cpp
   runtime/purchase_test.cpp
   runtime/retention_test.cpp
+  runtime/seller_report_verify_test.cpp
   runtime/slow_reads_test.cpp
   runtime/stored_rows_test.cpp
+  runtime/totals_test.cpp
   runtime/verify_test.cpp
   runtime/watchers_crash_test.cpp
   runtime/work_budget_test.cpp

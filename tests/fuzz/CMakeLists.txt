@@ -26,6 +26,7 @@ set(parsers
   gateway/api/catalog/imports/html_text.cpp
   gateway/api/catalog/imports/picture_urls.cpp
   gateway/api/catalog/imports/text_encoding.cpp
+  gateway/api/shared/csv_writer.cpp
   gateway/api/search_aids/geonames.cpp
   gateway/api/search_aids/towns.cpp
   gateway/auth/attestation.cpp

@@ -74,6 +74,10 @@ add_library(resalehub_simulated_cluster STATIC
   workloads/list_workload.cpp
   workloads/money_workload.cpp
   workloads/notification_workload.cpp
+  workloads/office/invoice_workload.cpp
+  workloads/office/notice_workload.cpp
+  workloads/office/seller_report_workload.cpp
+  workloads/office/totals_workload.cpp
   workloads/outbox_workload.cpp
   workloads/picture_workload.cpp
   workloads/purchase_workload.cpp
@@ -105,6 +109,7 @@ target_link_libraries(simulation PRIVATE resalehub_simulation_main resalehub_sim
 # contain variants are compiled again with RESALEHUB_BROKEN_VARIANTS. As their sources are part of
 # the program itself, the linker takes nothing from these libraries.
 set(breakable_rules
+  actors/accounting/invoice_series.cpp
   actors/catalog/listing_events.cpp
   actors/integration/event_log.cpp
   actors/money/balance.cpp
