@@ -43,6 +43,7 @@ function fillQueries() {
       set(chosenListingsQuery(ids), forSale);
     }
   if (listing) set(listingQuery(listing.id), listing);
+  if (served.seller) set(personQuery(served.seller.id), served.seller);
   if (person) {
     set(personQuery(person.id), person);
     set(listingsQuery({ seller_id: person.id }, cursor), onePage(served.listings, cursor));

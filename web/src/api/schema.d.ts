@@ -80,6 +80,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/approval-rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_approval_rules"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/approvals": {
         parameters: {
             query?: never;
@@ -90,6 +106,22 @@ export interface paths {
         get: operations["get_v1_admin_approvals"];
         put?: never;
         post: operations["post_v1_admin_approvals"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/approvals/alone": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_admin_approvals_alone"];
         delete?: never;
         options?: never;
         head?: never;
@@ -122,6 +154,22 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["post_v1_admin_approvals_id_approve"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/approvals/{id}/approve-alone": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_admin_approvals_id_approve_alone"];
         delete?: never;
         options?: never;
         head?: never;
@@ -176,6 +224,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/case-counts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_case_counts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/cases": {
         parameters: {
             query?: never;
@@ -184,6 +248,22 @@ export interface paths {
             cookie?: never;
         };
         get: operations["get_v1_admin_cases"];
+        put?: never;
+        post: operations["post_v1_admin_cases"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/cases/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_cases_id"];
         put?: never;
         post?: never;
         delete?: never;
@@ -240,6 +320,70 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/cases/{id}/listing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_cases_id_listing"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/cases/{id}/notices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_cases_id_notices"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/coupons": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_admin_coupons"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/coupons/{code}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        delete: operations["delete_v1_admin_coupons_code"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/debts": {
         parameters: {
             query?: never;
@@ -248,6 +392,22 @@ export interface paths {
             cookie?: never;
         };
         get: operations["get_v1_admin_debts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/disputes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_disputes"];
         put?: never;
         post?: never;
         delete?: never;
@@ -288,6 +448,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/disputes/{id}/messages": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_disputes_id_messages"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/disputes/{id}/photos/{number}": {
         parameters: {
             query?: never;
@@ -296,6 +472,182 @@ export interface paths {
             cookie?: never;
         };
         get: operations["get_v1_admin_disputes_id_photos_number"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/disputes/{id}/questions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_admin_disputes_id_questions"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/exports/coupons": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_exports_coupons"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/exports/listings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_exports_listings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/exports/orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_exports_orders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/exports/payouts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_exports_payouts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/exports/people": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_exports_people"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/invoices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_invoices"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/invoices.csv": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_invoices_csv"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/invoices/months": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_invoices_months"];
+        put?: never;
+        post: operations["post_v1_admin_invoices_months"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/journal.csv": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_journal_csv"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/journal.hledger": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_journal_hledger"];
         put?: never;
         post?: never;
         delete?: never;
@@ -314,6 +666,86 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["post_v1_admin_legal"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/lists/coupons": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_lists_coupons"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/lists/listings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_lists_listings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/lists/orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_lists_orders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/lists/payouts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_lists_payouts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/lists/people": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_lists_people"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -496,6 +928,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/orders/{id}/events": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_orders_id_events"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/orders/{id}/items": {
         parameters: {
             query?: never;
@@ -536,6 +984,70 @@ export interface paths {
             cookie?: never;
         };
         get: operations["get_v1_admin_orders_id_return_photos_number"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/orders/{id}/seller": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_orders_id_seller"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/overview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_overview"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/overview/attention": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_overview_attention"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/overview/progress": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_overview_progress"];
         put?: never;
         post?: never;
         delete?: never;
@@ -618,6 +1130,54 @@ export interface paths {
         get?: never;
         put: operations["put_v1_admin_places_uploads_token"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/restrictions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_restrictions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/restrictions/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_restrictions_id"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/restrictions/{id}/decide": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_admin_restrictions_id_decide"];
         delete?: never;
         options?: never;
         head?: never;
@@ -720,6 +1280,54 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/tax-report": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_tax_report"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/tax-report/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_tax_report_export"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/tax-report/sellers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_tax_report_sellers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/users": {
         parameters: {
             query?: never;
@@ -752,6 +1360,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/users/{id}/balance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_users_id_balance"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/users/{id}/ban": {
         parameters: {
             query?: never;
@@ -762,6 +1386,38 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["post_v1_admin_users_id_ban"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/users/{id}/cases": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_users_id_cases"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/users/{id}/invoices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_users_id_invoices"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -800,6 +1456,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/users/{id}/restrictions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_users_id_restrictions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/users/{id}/roles": {
         parameters: {
             query?: never;
@@ -809,6 +1481,38 @@ export interface paths {
         };
         get?: never;
         put: operations["put_v1_admin_users_id_roles"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/users/{id}/statement": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_users_id_statement"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/users/{id}/statement.csv": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_users_id_statement_csv"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -2576,6 +3280,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/me/invoices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_me_invoices"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/me/listings": {
         parameters: {
             query?: never;
@@ -2848,6 +3568,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/me/seller/declaration": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put: operations["put_v1_me_seller_declaration"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/me/seller/earnings": {
         parameters: {
             query?: never;
@@ -2920,6 +3656,70 @@ export interface paths {
             cookie?: never;
         };
         get: operations["get_v1_me_seller_payouts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/me/seller/statement": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_me_seller_statement"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/me/seller/statement.csv": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_me_seller_statement_csv"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/me/seller/tax": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_me_seller_tax"];
+        put: operations["put_v1_me_seller_tax"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/me/seller/tax/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_me_seller_tax_export"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3064,6 +3864,38 @@ export interface paths {
             cookie?: never;
         };
         get: operations["get_v1_messages"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/notices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_notices"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/notices/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_notices_id"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3584,6 +4416,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/orders/{id}/seller": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_orders_id_seller"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/orders/{id}/set-return-address": {
         parameters: {
             query?: never;
@@ -3642,6 +4490,22 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["post_v1_orders_id_waive_return"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/orders/{id}/withdraw": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_orders_id_withdraw"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3850,6 +4714,54 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["post_v1_reports"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/restrictions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_restrictions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/restrictions/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_restrictions_id"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/restrictions/{id}/appeal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_restrictions_id_appeal"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4304,6 +5216,86 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/visitor/restrictions/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_visitor_restrictions_id"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/visitor/restrictions/{id}/appeal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_visitor_restrictions_id_appeal"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/visitor/tickets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_visitor_tickets"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/visitor/tickets/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_visitor_tickets_id"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/visitor/tickets/{id}/messages": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_visitor_tickets_id_messages"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/webhook-endpoints": {
         parameters: {
             query?: never;
@@ -4502,6 +5494,42 @@ export interface components {
                 detail: string;
             }[];
         };
+        accounting_invoice: {
+            number: string;
+            kind: "invoice" | "credit_note";
+            issued_at: string;
+            month: string;
+            supplied_in: string;
+            corrects: string | null;
+            issuer: components["schemas"]["accounting_invoice_issuer"];
+            customer_id: string;
+            customer: components["schemas"]["user_customer"];
+            vat_bp: number;
+            lines: components["schemas"]["accounting_invoice_line"][];
+            net: components["schemas"]["money"];
+            vat: components["schemas"]["money"];
+            gross: components["schemas"]["money"];
+        };
+        accounting_invoice_issuer: {
+            name: string;
+            address: string;
+            vat_number: string;
+            note: string;
+        };
+        accounting_invoice_line: {
+            fee: "commission" | "advertising" | "buyer_fee";
+            count: number;
+            net: components["schemas"]["money"];
+            vat: components["schemas"]["money"];
+            gross: components["schemas"]["money"];
+        };
+        accounting_invoice_total: {
+            invoices: number;
+            credit_notes: number;
+            net: components["schemas"]["money"];
+            vat: components["schemas"]["money"];
+            gross: components["schemas"]["money"];
+        };
         ad_event_body_request: {
             token: string;
             type: "impression" | "click";
@@ -4538,6 +5566,11 @@ export interface components {
             reason: string;
             amount?: components["schemas"]["price"] | null;
             outcome?: ("refund_full" | "refund_partial" | "return_then_refund" | "replacement" | "release") | null;
+            note?: string | null;
+            final?: boolean | null;
+        };
+        approval_rules: {
+            may_act_alone: boolean;
         };
         approval_view: {
             id: string;
@@ -4547,11 +5580,24 @@ export interface components {
             reason: string;
             amount: components["schemas"]["money"] | null;
             outcome: ("refund_full" | "refund_partial" | "return_then_refund" | "replacement" | "release") | null;
+            note: string | null;
+            final: boolean | null;
             requested_by: components["schemas"]["person"];
             decided_by: components["schemas"]["person"] | null;
             failure: string | null;
             created_at: string;
             version: number;
+        };
+        attention_counts: {
+            disputes: number;
+            cases: number;
+            appeals: number;
+            tickets: number;
+            approvals: number;
+            payouts: number;
+            payments: number;
+            debts: number;
+            count_max: number;
         };
         audit_block_view: {
             topic: "staff" | "access" | "money" | "sign_ins";
@@ -4587,6 +5633,20 @@ export interface components {
             balances: components["schemas"]["balance_currency_view"][];
             next_payout_at: string | null;
             version: number;
+        };
+        billing_add_earlier_months_request: {
+            from: string;
+        };
+        billing_invoiced_month: {
+            month: string;
+            vat_bp: number;
+            closed_at: string | null;
+            totals: components["schemas"]["accounting_invoice_total"][];
+        };
+        billing_view: {
+            is_on: boolean;
+            months: components["schemas"]["billing_invoiced_month"][];
+            earlier_months: string[];
         };
         block_body_request: {
             user_id: string;
@@ -4750,6 +5810,20 @@ export interface components {
             allowed_actions: string[];
             bundle_discounts: components["schemas"]["pricing_bundle_discount_view"][];
         };
+        case_counts: {
+            cases: number;
+            appeals: number;
+        };
+        case_listing: {
+            price: components["schemas"]["money"];
+            category: string;
+            images: string[];
+            created_at: string;
+        };
+        case_target_body_request: {
+            target_id: string;
+            item?: number | null;
+        };
         category_list: {
             data: components["schemas"]["market_category"][];
             currency: string;
@@ -4758,7 +5832,7 @@ export interface components {
             data: components["schemas"]["checklist_item"][];
         };
         checklist_item: {
-            item: "settings" | "legal_pages" | "mail" | "payments" | "backups" | "labels";
+            item: "settings" | "legal_pages" | "mail" | "payments" | "backups" | "labels" | "duties";
             status: "done" | "open" | "not_needed";
             missing: string[];
         };
@@ -4784,6 +5858,7 @@ export interface components {
             address?: components["schemas"]["user_address_request"] | null;
             shipments?: components["schemas"]["checkout_shipping_choice_request"][] | null;
             complete?: components["schemas"]["checkout_completion_body_request"] | null;
+            seller_kind?: ("private" | "business") | null;
         };
         checkout_update_body_request: {
             address?: components["schemas"]["user_address_request"] | null;
@@ -4810,6 +5885,7 @@ export interface components {
             decline_code: string | null;
             dropped_payment_id: string | null;
             bundle_discounts: components["schemas"]["pricing_bundle_discount_view"][];
+            seller_terms: components["schemas"]["seller_terms_view"][];
         };
         code_entry_request: {
             otp_id: string;
@@ -4839,6 +5915,22 @@ export interface components {
         };
         consents_view: {
             data: components["schemas"]["consents_accepted"][];
+        };
+        content_notice_view: {
+            id: string;
+            status: "absent" | "received" | "decided";
+            kind: "listing" | "question" | "message" | "review" | "profile" | "picture";
+            link: string;
+            reason: "spam" | "fraud" | "abuse" | "prohibited_items" | "contact_details" | "other";
+            explanation: string;
+            name: string | null;
+            is_child_abuse: boolean;
+            email: string | null;
+            is_mailed: boolean;
+            received_at: string;
+            outcome: ("removed" | "kept" | "gone") | null;
+            decided_at: string | null;
+            version: number;
         };
         cookie_session_view: {
             user: components["schemas"]["user_view"];
@@ -4878,12 +5970,20 @@ export interface components {
             version: number;
             allowed_actions: string[];
         };
+        currency_statement: {
+            opening_balance: components["schemas"]["money"];
+            closing_balance: components["schemas"]["money"];
+            totals: components["schemas"]["movement_total"][];
+            movements: components["schemas"]["statement_movement"][];
+            has_more: boolean;
+        };
         deletion_view: {
             user_id: string;
             status: "none" | "scheduled" | "erasing" | "erased";
             due_at: string | null;
             version: number;
             allowed_actions: string[];
+            kept_until: string | null;
         };
         delivery_terms: {
             size: string | null;
@@ -4925,6 +6025,10 @@ export interface components {
             amount: components["schemas"]["money"] | null;
             created_at: string;
         };
+        dispute_question_body_request: {
+            to: "both" | "buyer" | "seller";
+            text: string;
+        };
         dispute_remedy_request: {
             outcome: "refund_full" | "refund_partial" | "return_then_refund" | "replacement" | "release";
             amount?: components["schemas"]["price"] | null;
@@ -4942,6 +6046,7 @@ export interface components {
             created_at: string;
             from_chat: boolean;
             photos: string[];
+            question_to: ("both" | "buyer" | "seller") | null;
         };
         dispute_text_body_request: {
             text: string;
@@ -4966,6 +6071,7 @@ export interface components {
             version: number;
             allowed_actions: string[];
             photos: string[];
+            awaits_answer_from: ("anyone" | "owner" | "seller" | "buyer" | "member" | "staff" | "saga" | "system")[];
         };
         earning_view: {
             id: string;
@@ -5009,6 +6115,11 @@ export interface components {
             orders: number;
             is_complete: boolean;
             data: components["schemas"]["order_fee_comparison"][];
+        };
+        fill_progress: {
+            is_complete: boolean;
+            percent: number;
+            awaits_upgrade: boolean;
         };
         first_owner_body_request: {
             token: string;
@@ -5130,6 +6241,9 @@ export interface components {
         inbox_unread_view: {
             unread: number;
         };
+        invoice_series_view: {
+            data: components["schemas"]["accounting_invoice"][];
+        };
         item_location: {
             place: string;
             coordinates: components["schemas"]["coordinates"] | null;
@@ -5222,6 +6336,12 @@ export interface components {
             buyer_unit_price: components["schemas"]["money"];
             buyer_line_total: components["schemas"]["money"];
         };
+        listed_seller: {
+            seller: components["schemas"]["person"];
+            is_reported: boolean;
+            record: components["schemas"]["tax_record_view"];
+            figures: components["schemas"]["seller_report_year_figures"][];
+        };
         listing_adjust_stock_body_request: {
             delta: number;
             reason?: string | null;
@@ -5246,6 +6366,7 @@ export interface components {
                 [key: string]: unknown;
             } | null;
             delivery?: components["schemas"]["delivery_terms_request"] | null;
+            product_safety?: components["schemas"]["listing_safety_details_request"] | null;
             quantity: number;
         };
         listing_edit_body_request: {
@@ -5263,6 +6384,7 @@ export interface components {
                 [key: string]: unknown;
             } | null) | null;
             delivery?: (components["schemas"]["delivery_terms_request"] | null) | null;
+            product_safety?: (components["schemas"]["listing_safety_details_request"] | null) | null;
         };
         listing_mark_body_request: {
             mark: "available" | "reserved" | "sold";
@@ -5271,6 +6393,18 @@ export interface components {
             low: components["schemas"]["money"];
             median: components["schemas"]["money"];
             high: components["schemas"]["money"];
+        };
+        listing_safety_details: {
+            manufacturer: string;
+            responsible_person: string;
+            product_identifier: string;
+            warnings: string;
+        };
+        listing_safety_details_request: {
+            manufacturer?: string;
+            responsible_person?: string;
+            product_identifier?: string;
+            warnings?: string;
         };
         listing_view: {
             id: string;
@@ -5290,6 +6424,7 @@ export interface components {
                 [key: string]: unknown;
             } | null;
             delivery: components["schemas"]["delivery_terms"] | null;
+            product_safety: components["schemas"]["listing_safety_details"] | null;
             quantity: number;
             available: number;
             status: "absent" | "draft" | "published" | "paused" | "sold_out" | "closed" | "removed" | "pending_review" | "changes_requested" | "rejected";
@@ -5302,6 +6437,7 @@ export interface components {
             buyer_price: components["schemas"]["money"];
             way_to_sell: "buy" | "contact";
             classified: components["schemas"]["listing_classified_ad"] | null;
+            is_unavailable: boolean;
         };
         loaded_places: {
             countries: components["schemas"]["gazetteer_country_summary"][];
@@ -5460,6 +6596,34 @@ export interface components {
             };
             link: string;
         };
+        market_invoice_duty: {
+            on: boolean;
+            vat_bp: number;
+            issuer_name: string | null;
+            issuer_address: string | null;
+            vat_number: string | null;
+            note: string | null;
+        };
+        market_invoice_duty_request: {
+            on?: boolean;
+            vat_bp?: number;
+            issuer_name?: string | null;
+            issuer_address?: string | null;
+            vat_number?: string | null;
+            note?: string | null;
+        };
+        market_legal_duties: {
+            seller_kinds: components["schemas"]["market_seller_kind_duty"];
+            notices: components["schemas"]["market_notice_duty"];
+            seller_report: components["schemas"]["market_seller_report_duty"];
+            invoices: components["schemas"]["market_invoice_duty"];
+        };
+        market_legal_duties_request: {
+            seller_kinds?: components["schemas"]["market_seller_kind_duty_request"];
+            notices?: components["schemas"]["market_notice_duty_request"];
+            seller_report?: components["schemas"]["market_seller_report_duty_request"];
+            invoices?: components["schemas"]["market_invoice_duty_request"];
+        };
         market_market_language: {
             code: string;
             name: string;
@@ -5496,6 +6660,7 @@ export interface components {
             classified_days: number;
             fees: components["schemas"]["market_fee_rule"][];
             delivery: components["schemas"]["market_delivery_table"] | null;
+            duties: components["schemas"]["market_legal_duties"] | null;
         };
         market_market_settings_request: {
             name: string;
@@ -5517,6 +6682,13 @@ export interface components {
             classified_days: number;
             fees: components["schemas"]["market_fee_rule_request"][];
             delivery?: components["schemas"]["market_delivery_table_request"] | null;
+            duties?: components["schemas"]["market_legal_duties_request"] | null;
+        };
+        market_notice_duty: {
+            on: boolean;
+        };
+        market_notice_duty_request: {
+            on?: boolean;
         };
         market_offered_language: {
             code: string;
@@ -5632,6 +6804,26 @@ export interface components {
             categories: components["schemas"]["market_category"][];
             delivery: components["schemas"]["market_delivery_table"];
         };
+        market_seller_kind_duty: {
+            on: boolean;
+            withdrawal_days: number;
+            private_return_days: number;
+        };
+        market_seller_kind_duty_request: {
+            on?: boolean;
+            withdrawal_days?: number;
+            private_return_days?: number;
+        };
+        market_seller_report_duty: {
+            on: boolean;
+            keep_years: number;
+            limits: components["schemas"]["money"][];
+        };
+        market_seller_report_duty_request: {
+            on?: boolean;
+            keep_years?: number;
+            limits?: components["schemas"]["price"][];
+        };
         market_storefront: {
             revision: number;
             name: string;
@@ -5655,6 +6847,7 @@ export interface components {
             fees: components["schemas"]["market_fee_rule"][];
             has_checkout: boolean;
             delivery: components["schemas"]["market_delivery_table"] | null;
+            duties: components["schemas"]["market_legal_duties"];
         };
         messaging_push_keys_request: {
             p256dh: string;
@@ -5683,6 +6876,8 @@ export interface components {
             decision: "approve" | "request_changes" | "reject" | "remove" | "warn" | "suspend";
             policy_ref?: ("spam" | "fraud" | "abuse" | "prohibited_items" | "contact_details" | "other") | null;
             note?: string | null;
+            ground?: ("terms" | "law") | null;
+            reference?: string | null;
         };
         moderation_case_earlier_content: {
             text: string;
@@ -5706,6 +6901,8 @@ export interface components {
             decision: "approve" | "request_changes" | "reject" | "remove" | "warn" | "suspend";
             policy_ref: ("spam" | "fraud" | "abuse" | "prohibited_items" | "contact_details" | "other") | null;
             note: string | null;
+            ground: ("terms" | "law") | null;
+            reference: string | null;
             moderator_id: string | null;
             at: string;
         };
@@ -5733,10 +6930,18 @@ export interface components {
             score: number;
             lease: components["schemas"]["moderation_case_case_lease"] | null;
             allowed_decisions: ("approve" | "request_changes" | "reject" | "remove" | "warn" | "suspend")[];
+            restriction_id: string | null;
+            waiting_notices: number;
         };
         money: {
             amount: number;
             currency: string;
+        };
+        movement_total: {
+            kind: "sale" | "refund" | "refund_reversed" | "postage" | "advertising" | "payout" | "payout_returned" | "write_off";
+            count: number;
+            commission: components["schemas"]["money"];
+            amount: components["schemas"]["money"];
         };
         new_passkey_body_request: {
             name: string;
@@ -5745,6 +6950,21 @@ export interface components {
             attestation_object?: string | null;
             authenticator_data?: string | null;
             public_key?: string | null;
+        };
+        notice_body_request: {
+            target_id: string;
+            item?: number | null;
+            reason: "spam" | "fraud" | "abuse" | "prohibited_items" | "contact_details" | "other";
+            explanation: string;
+            name?: string | null;
+            email?: string | null;
+            locale?: string | null;
+            is_child_abuse?: boolean | null;
+            good_faith: boolean;
+        };
+        notice_receipt: {
+            notice: components["schemas"]["content_notice_view"];
+            secret: string;
         };
         notification_page: {
             data: components["schemas"]["notification_view"][];
@@ -5866,6 +7086,11 @@ export interface components {
             orders: number;
             need_action: number;
         };
+        order_declared_withdrawal: {
+            declared_at: string;
+            lines: components["schemas"]["order_line_quantity"][];
+            is_waiting: boolean;
+        };
         order_fee_comparison: {
             currency: string;
             orders: number;
@@ -5897,7 +7122,7 @@ export interface components {
             code: string;
         };
         order_history_entry: {
-            type: "placed" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "dispute_ended" | "return_requested" | "return_rejected" | "return_approved" | "return_shipped" | "return_cancelled" | "returned" | "refund_requested" | "ship_reminded" | "receipt_reminded" | "return_incomplete" | "charged_back" | "chargeback_reversed" | "refunded_by_provider" | "refund_reversed";
+            type: "placed" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "dispute_ended" | "return_requested" | "return_rejected" | "return_approved" | "return_shipped" | "return_cancelled" | "returned" | "refund_requested" | "ship_reminded" | "receipt_reminded" | "return_incomplete" | "charged_back" | "chargeback_reversed" | "refunded_by_provider" | "refund_reversed" | "withdrawn";
             by: "anyone" | "owner" | "seller" | "buyer" | "member" | "staff" | "saga" | "system";
             occurred_at: string;
             refund_id: string | null;
@@ -5926,6 +7151,10 @@ export interface components {
             withheld: components["schemas"]["money"];
             postage: components["schemas"]["money"] | null;
             from_balance: components["schemas"]["money"] | null;
+        };
+        order_line_quantity: {
+            line_id: string;
+            quantity: number;
         };
         order_parcel: {
             carrier: string;
@@ -5972,11 +7201,16 @@ export interface components {
             photos: string[];
             address: components["schemas"]["user_address"] | null;
             postage_paid_by: ("buyer" | "seller") | null;
+            is_withdrawal: boolean;
         };
         order_reviews: {
             data: components["schemas"]["review_view"][];
             can_review: boolean;
             deadline_at: string | null;
+        };
+        order_seller: {
+            kind: ("private" | "business") | null;
+            business: components["schemas"]["user_business_details"] | null;
         };
         order_sold_line: {
             id: string;
@@ -5999,7 +7233,7 @@ export interface components {
             seller: components["schemas"]["order_counts"];
         };
         order_timer_view: {
-            type: "placed" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "dispute_ended" | "return_requested" | "return_rejected" | "return_approved" | "return_shipped" | "return_cancelled" | "returned" | "refund_requested" | "ship_reminded" | "receipt_reminded" | "return_incomplete" | "charged_back" | "chargeback_reversed" | "refunded_by_provider" | "refund_reversed";
+            type: "placed" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "dispute_ended" | "return_requested" | "return_rejected" | "return_approved" | "return_shipped" | "return_cancelled" | "returned" | "refund_requested" | "ship_reminded" | "receipt_reminded" | "return_incomplete" | "charged_back" | "chargeback_reversed" | "refunded_by_provider" | "refund_reversed" | "withdrawn";
             due_at: string;
         };
         order_totals_view: {
@@ -6037,6 +7271,53 @@ export interface components {
             holds_until_completed: boolean;
             needs_action: boolean;
             labels: components["schemas"]["order_labels_view"] | null;
+            seller_terms: components["schemas"]["seller_terms_view"] | null;
+            withdrawal: components["schemas"]["order_withdrawal_view"] | null;
+        };
+        order_withdrawal_body_request: {
+            lines?: components["schemas"]["order_chosen_line_request"][] | null;
+        };
+        order_withdrawal_view: {
+            ends_at: string | null;
+            left: components["schemas"]["order_line_quantity"][];
+            declared: components["schemas"]["order_declared_withdrawal"][];
+        };
+        overview_category_figures: {
+            category: string;
+            orders: number;
+            sales: components["schemas"]["money"];
+            sales_before: components["schemas"]["money"];
+        };
+        overview_period: {
+            total: components["schemas"]["overview_period_figures"];
+            buckets: components["schemas"]["overview_period_figures"][];
+        };
+        overview_period_figures: {
+            from: string;
+            to: string;
+            orders: number;
+            sales: components["schemas"]["money"];
+            fees: components["schemas"]["money"];
+            provider_fees: components["schemas"]["money"];
+            refunds: components["schemas"]["money"];
+            refunded_orders: number;
+            disputed_orders: number;
+            new_people: number;
+            new_listings: number;
+            listings_sold_soon: number;
+            listings_sold_undated: number;
+        };
+        overview_view: {
+            by: "day" | "week" | "month";
+            currency: string;
+            currencies: string[];
+            current: components["schemas"]["overview_period"];
+            before: components["schemas"]["overview_period"];
+            best_categories: components["schemas"]["overview_category_figures"][];
+        };
+        own_tax_record: {
+            record: components["schemas"]["tax_record_view"];
+            figures: components["schemas"]["seller_report_year_figures"][];
         };
         page_position: {
             next_cursor: string | null;
@@ -6272,8 +7553,44 @@ export interface components {
             code: string;
             new_password: string;
         };
+        restriction_answer_body_request: {
+            decision: "uphold" | "reverse";
+            note: string;
+        };
         restriction_body_request: {
             reason: "fraud" | "abuse" | "spam" | "prohibited_items" | "other";
+            ground?: ("terms" | "law") | null;
+            reference?: string | null;
+            facts?: string | null;
+            source?: ("own_initiative" | "notice") | null;
+        };
+        restriction_restricted_content: {
+            kind: "listing" | "question" | "message" | "review" | "profile" | "picture";
+            excerpt: string;
+            case_id: string;
+        };
+        restriction_statement: {
+            measure: "content_removed" | "changes_requested" | "account_suspended" | "account_banned" | "payouts_stopped";
+            category: "spam" | "fraud" | "abuse" | "prohibited_items" | "contact_details" | "other" | "tax_data" | "linked_account";
+            ground: "terms" | "law";
+            reference: string | null;
+            facts: string | null;
+            source: "own_initiative" | "notice";
+            automation: "none" | "detection" | "decision";
+            content: components["schemas"]["restriction_restricted_content"] | null;
+            moderator_id: string | null;
+        };
+        restriction_view: {
+            id: string;
+            person: components["schemas"]["person"];
+            status: "absent" | "in_force" | "appealed" | "upheld" | "ended" | "reversed";
+            statement: components["schemas"]["restriction_statement"];
+            created_at: string;
+            appeal_until: string | null;
+            appeal_text: string | null;
+            appeal_answer: string | null;
+            changed_at: string;
+            version: number;
         };
         review_reply_body_request: {
             text: string;
@@ -6511,6 +7828,31 @@ export interface components {
             seller_id: string;
             amount: components["schemas"]["money"];
         };
+        seller_report_period_figures: {
+            sales: number;
+            consideration: components["schemas"]["money"];
+            fees: components["schemas"]["money"];
+        };
+        seller_report_status: {
+            is_on: boolean;
+            is_counting: boolean;
+        };
+        seller_report_year_figures: {
+            year: number;
+            total: components["schemas"]["seller_report_period_figures"];
+            quarters: components["schemas"]["seller_report_period_figures"][];
+        };
+        seller_statement: {
+            seller_id: string;
+            month: string;
+            is_final: boolean;
+            currencies: components["schemas"]["currency_statement"][];
+        };
+        seller_terms_view: {
+            seller_id: string;
+            kind: "private" | "business";
+            return_days: number;
+        };
         session_view: {
             user: components["schemas"]["user_view"];
             access_token: string;
@@ -6600,8 +7942,59 @@ export interface components {
             sales: number;
             matched_fields: string[];
         };
+        staff_list_listed_coupon: {
+            coupon: components["schemas"]["coupon_view"];
+            seller: components["schemas"]["person"] | null;
+        };
+        staff_list_listed_listing: {
+            id: string;
+            title: string;
+            status: "absent" | "draft" | "published" | "paused" | "sold_out" | "closed" | "removed" | "pending_review" | "changes_requested" | "rejected";
+            seller: components["schemas"]["person"];
+            category: string;
+            price: components["schemas"]["money"];
+            created_at: string;
+        };
+        staff_list_listed_order: {
+            id: string;
+            title: string;
+            line_count: number;
+            status: "absent" | "paid" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "return_requested" | "return_rejected" | "returning" | "return_shipped";
+            buyer: components["schemas"]["person"];
+            seller: components["schemas"]["person"];
+            total: components["schemas"]["money"];
+            fees: components["schemas"]["money"];
+            refunds: components["schemas"]["money"];
+            was_disputed: boolean;
+            placed_at: string;
+        };
+        staff_list_listed_payout: {
+            id: string;
+            status: "absent" | "pending" | "processing" | "paid" | "failed" | "cancelled" | "returned" | "kept";
+            seller: components["schemas"]["person"];
+            amount: components["schemas"]["money"];
+            has_problem: boolean;
+            created_at: string;
+        };
+        staff_list_listed_person: {
+            id: string;
+            display_name: string;
+            email: string;
+            status: "good" | "suspended" | "banned";
+            roles: ("moderator" | "support" | "administrator")[];
+            is_seller: boolean;
+            created_at: string;
+        };
         started_places_upload: {
             token: string;
+        };
+        statement_movement: {
+            posted_at: string;
+            kind: "sale" | "refund" | "refund_reversed" | "postage" | "advertising" | "payout" | "payout_returned" | "write_off";
+            subject_id: string;
+            commission: components["schemas"]["money"];
+            amount: components["schemas"]["money"];
+            balance: components["schemas"]["money"];
         };
         support_ticket_open_body_request: {
             subject: string;
@@ -6620,6 +8013,7 @@ export interface components {
             status: "absent" | "open" | "answered" | "closed";
             changed_at: string;
             version: number;
+            visitor: components["schemas"]["visitor_mail_contact"] | null;
         };
         support_ticket_ticket_context: {
             page: string;
@@ -6635,6 +8029,56 @@ export interface components {
             from_support: boolean;
             text: string;
             at: string;
+        };
+        tax_record_tax_identity: {
+            type: "individual" | "entity";
+            name: string;
+            first_name: string | null;
+            birth_date: string | null;
+            birth_place: string | null;
+            street: string;
+            postal_code: string;
+            city: string;
+            country: string;
+            tax_numbers: components["schemas"]["tax_record_tax_number"][];
+            vat_number: string | null;
+            registration_number: string | null;
+            establishments: string[] | null;
+            iban: string | null;
+        };
+        tax_record_tax_identity_request: {
+            type: "individual" | "entity";
+            name: string;
+            first_name?: string | null;
+            birth_date?: string | null;
+            birth_place?: string | null;
+            street: string;
+            postal_code: string;
+            city: string;
+            country: string;
+            tax_numbers: components["schemas"]["tax_record_tax_number_request"][];
+            vat_number?: string | null;
+            registration_number?: string | null;
+            establishments?: string[] | null;
+            iban?: string | null;
+        };
+        tax_record_tax_number: {
+            country: string;
+            number: string;
+        };
+        tax_record_tax_number_request: {
+            country: string;
+            number: string;
+        };
+        tax_record_view: {
+            status: "idle" | "requested" | "held" | "provided" | "closed";
+            tax_data: components["schemas"]["tax_record_tax_identity"] | null;
+            has_data: boolean;
+            is_outside_eu: boolean;
+            reported_years: number[];
+            reminders: number;
+            deadline_at: string | null;
+            kept_until: string | null;
         };
         ticket_view: {
             ticket: string;
@@ -6702,6 +8146,42 @@ export interface components {
             phone: string | null;
             region: string | null;
         };
+        user_business_details: {
+            name: string;
+            line1: string;
+            line2: string | null;
+            postal_code: string;
+            city: string;
+            country: string;
+            phone: string | null;
+            region: string | null;
+            email: string;
+            registration: string | null;
+            vat_number: string | null;
+        };
+        user_business_details_request: {
+            name: string;
+            line1: string;
+            line2?: string | null;
+            postal_code: string;
+            city: string;
+            country: string;
+            phone?: string | null;
+            region?: string | null;
+            email: string;
+            registration?: string | null;
+            vat_number?: string | null;
+        };
+        user_customer: {
+            name: string;
+            address: string;
+            country: string;
+            vat_number: string;
+        };
+        user_declaration_body_request: {
+            kind: "private" | "business";
+            business?: components["schemas"]["user_business_details_request"] | null;
+        };
         user_edit_body_request: {
             display_name?: string | null;
             locale?: string | null;
@@ -6736,9 +8216,15 @@ export interface components {
             verification: components["schemas"]["user_verification"];
             rating: components["schemas"]["rating"] | null;
             buyer_rating: components["schemas"]["rating"] | null;
+            seller_declaration: components["schemas"]["user_seller_declaration"] | null;
         };
         user_refresh_body_request: {
             refresh_token?: string | null;
+        };
+        user_seller_declaration: {
+            number: number;
+            kind: "private" | "business";
+            business: components["schemas"]["user_business_details"] | null;
         };
         user_seller_view: {
             status: string;
@@ -6790,6 +8276,18 @@ export interface components {
             vacation_until: string | null;
             version: number;
             allowed_actions: string[];
+        };
+        visitor_mail_contact: {
+            email: string;
+            locale: string;
+            gets_receipt: boolean;
+        };
+        visitor_ticket_body_request: {
+            email: string;
+            locale?: string | null;
+            subject: string;
+            text: string;
+            context?: components["schemas"]["support_ticket_ticket_context_request"] | null;
         };
         webhook_attempt: {
             started_at: string;
@@ -7017,10 +8515,38 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_approval_rules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["approval_rules"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_admin_approvals: {
         parameters: {
             query?: {
                 status?: "pending" | "decided";
+                subject_id?: string;
                 limit?: number;
                 cursor?: string;
             };
@@ -7055,6 +8581,39 @@ export interface operations {
         };
     };
     post_v1_admin_approvals: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["approval_details_request"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["approval_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_approvals_alone: {
         parameters: {
             query?: never;
             header: {
@@ -7125,6 +8684,41 @@ export interface operations {
         };
     };
     post_v1_admin_approvals_id_approve: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["approval_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_approvals_id_approve_alone: {
         parameters: {
             query?: never;
             header?: {
@@ -7259,6 +8853,33 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_case_counts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["case_counts"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_admin_cases: {
         parameters: {
             query?: {
@@ -7284,6 +8905,66 @@ export interface operations {
                             has_more: boolean;
                         };
                     };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_cases: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["case_target_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["moderation_case_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_cases_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["moderation_case_view"];
                 };
             };
             400: {
@@ -7436,6 +9117,143 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_cases_id_listing: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["case_listing"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_cases_id_notices: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["content_notice_view"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_coupons: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["coupon_create_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["coupon_view"];
+                };
+            };
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["coupon_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    delete_v1_admin_coupons_code: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                code: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["coupon_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_admin_debts: {
         parameters: {
             query?: {
@@ -7455,6 +9273,42 @@ export interface operations {
                 content: {
                     "application/json": {
                         data: components["schemas"]["seller_debt"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_disputes: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["dispute_view"][];
                         page: {
                             next_cursor: string | null;
                             has_more: boolean;
@@ -7547,6 +9401,44 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_disputes_id_messages: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["dispute_statement"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_admin_disputes_id_photos_number: {
         parameters: {
             query?: {
@@ -7567,6 +9459,408 @@ export interface operations {
                 };
                 content: {
                     "image/*": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_disputes_id_questions: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["dispute_question_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["dispute_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_exports_coupons: {
+        parameters: {
+            query?: {
+                q?: string;
+                status?: "active" | "disabled";
+                with?: "market";
+                seller?: string;
+                from?: string;
+                to?: string;
+                separator?: "comma" | "semicolon";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_exports_listings: {
+        parameters: {
+            query?: {
+                q?: string;
+                status?: "draft" | "published" | "paused" | "sold_out" | "closed" | "removed" | "pending_review" | "changes_requested" | "rejected";
+                with?: "published" | "quick_sale";
+                seller?: string;
+                category?: string;
+                currency?: string;
+                from?: string;
+                to?: string;
+                separator?: "comma" | "semicolon";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_exports_orders: {
+        parameters: {
+            query?: {
+                q?: string;
+                status?: "paid" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "return_requested" | "return_rejected" | "returning" | "return_shipped";
+                with?: "refund" | "dispute";
+                seller?: string;
+                buyer?: string;
+                category?: string;
+                currency?: string;
+                from?: string;
+                to?: string;
+                separator?: "comma" | "semicolon";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_exports_payouts: {
+        parameters: {
+            query?: {
+                q?: string;
+                status?: "pending" | "processing" | "paid" | "failed" | "cancelled" | "returned" | "kept";
+                with?: "problem";
+                seller?: string;
+                currency?: string;
+                from?: string;
+                to?: string;
+                separator?: "comma" | "semicolon";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_exports_people: {
+        parameters: {
+            query?: {
+                q?: string;
+                status?: "good" | "suspended" | "banned";
+                with?: "role" | "seller_account";
+                from?: string;
+                to?: string;
+                separator?: "comma" | "semicolon";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_invoices: {
+        parameters: {
+            query?: {
+                month?: string;
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["accounting_invoice"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_invoices_csv: {
+        parameters: {
+            query?: {
+                month?: string;
+                separator?: "comma" | "semicolon";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_invoices_months: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["billing_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_invoices_months: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["billing_add_earlier_months_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["billing_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_journal_csv: {
+        parameters: {
+            query?: {
+                from?: string;
+                to?: string;
+                separator?: "comma" | "semicolon";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_journal_hledger: {
+        parameters: {
+            query?: {
+                from?: string;
+                to?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/plain": string;
                 };
             };
             400: {
@@ -7600,6 +9894,221 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["legal_pages_document"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_lists_coupons: {
+        parameters: {
+            query?: {
+                q?: string;
+                status?: "active" | "disabled";
+                with?: "market";
+                seller?: string;
+                from?: string;
+                to?: string;
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["staff_list_listed_coupon"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_lists_listings: {
+        parameters: {
+            query?: {
+                q?: string;
+                status?: "draft" | "published" | "paused" | "sold_out" | "closed" | "removed" | "pending_review" | "changes_requested" | "rejected";
+                with?: "published" | "quick_sale";
+                seller?: string;
+                category?: string;
+                currency?: string;
+                from?: string;
+                to?: string;
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["staff_list_listed_listing"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_lists_orders: {
+        parameters: {
+            query?: {
+                q?: string;
+                status?: "paid" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "return_requested" | "return_rejected" | "returning" | "return_shipped";
+                with?: "refund" | "dispute";
+                seller?: string;
+                buyer?: string;
+                category?: string;
+                currency?: string;
+                from?: string;
+                to?: string;
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["staff_list_listed_order"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_lists_payouts: {
+        parameters: {
+            query?: {
+                q?: string;
+                status?: "pending" | "processing" | "paid" | "failed" | "cancelled" | "returned" | "kept";
+                with?: "problem";
+                seller?: string;
+                currency?: string;
+                from?: string;
+                to?: string;
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["staff_list_listed_payout"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_lists_people: {
+        parameters: {
+            query?: {
+                q?: string;
+                status?: "good" | "suspended" | "banned";
+                with?: "role" | "seller_account";
+                from?: string;
+                to?: string;
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["staff_list_listed_person"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
                 };
             };
             400: {
@@ -7954,6 +10463,41 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_orders_id_events: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["order_history_entry"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_admin_orders_id_items: {
         parameters: {
             query?: never;
@@ -8036,6 +10580,121 @@ export interface operations {
                 };
                 content: {
                     "image/*": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_orders_id_seller: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["order_seller"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_overview: {
+        parameters: {
+            query?: {
+                by?: "day" | "week" | "month";
+                count?: number;
+                until?: string;
+                currency?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["overview_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_overview_attention: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["attention_counts"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_overview_progress: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["fill_progress"];
                 };
             };
             400: {
@@ -8198,6 +10857,115 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["loaded_places"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_restrictions: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["restriction_view"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_restrictions_id: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-None-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["restriction_view"];
+                };
+            };
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_restrictions_id_decide: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["restriction_answer_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["restriction_view"];
                 };
             };
             400: {
@@ -8481,6 +11249,101 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_tax_report: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["seller_report_status"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_tax_report_export: {
+        parameters: {
+            query?: {
+                year?: number;
+                separator?: "comma" | "semicolon";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_tax_report_sellers: {
+        parameters: {
+            query?: {
+                year?: number;
+                only?: "reported" | "missing";
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["listed_seller"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_admin_users: {
         parameters: {
             query?: {
@@ -8556,6 +11419,35 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_users_id_balance: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["balance_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     post_v1_admin_users_id_ban: {
         parameters: {
             query?: never;
@@ -8579,6 +11471,73 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["user_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_users_id_cases: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["moderation_case_view"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_users_id_invoices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["invoice_series_view"];
                 };
             };
             400: {
@@ -8661,6 +11620,44 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_users_id_restrictions: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["restriction_view"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     put_v1_admin_users_id_roles: {
         parameters: {
             query?: never;
@@ -8684,6 +11681,69 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["user_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_users_id_statement: {
+        parameters: {
+            query?: {
+                month?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["seller_statement"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_users_id_statement_csv: {
+        parameters: {
+            query?: {
+                month?: string;
+                separator?: "comma" | "semicolon";
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
                 };
             };
             400: {
@@ -13089,6 +16149,33 @@ export interface operations {
             };
         };
     };
+    get_v1_me_invoices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["invoice_series_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_me_listings: {
         parameters: {
             query?: {
@@ -13760,6 +16847,39 @@ export interface operations {
             };
         };
     };
+    put_v1_me_seller_declaration: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["user_declaration_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["user_seller_declaration"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_me_seller_earnings: {
         parameters: {
             query?: {
@@ -13936,6 +17056,153 @@ export interface operations {
                             has_more: boolean;
                         };
                     };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_me_seller_statement: {
+        parameters: {
+            query?: {
+                month?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["seller_statement"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_me_seller_statement_csv: {
+        parameters: {
+            query?: {
+                month?: string;
+                separator?: "comma" | "semicolon";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_me_seller_tax: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["own_tax_record"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    put_v1_me_seller_tax: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["tax_record_tax_identity_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["own_tax_record"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_me_seller_tax_export: {
+        parameters: {
+            query?: {
+                year?: number;
+                separator?: "comma" | "semicolon";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
                 };
             };
             400: {
@@ -14329,6 +17596,70 @@ export interface operations {
                             has_more: boolean;
                         };
                     };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_notices: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["notice_body_request"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["notice_receipt"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_notices_id: {
+        parameters: {
+            query?: {
+                secret?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["content_notice_view"];
                 };
             };
             400: {
@@ -15503,6 +18834,35 @@ export interface operations {
             };
         };
     };
+    get_v1_orders_id_seller: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["order_seller"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     post_v1_orders_id_set_return_address: {
         parameters: {
             query?: never;
@@ -15622,6 +18982,42 @@ export interface operations {
         requestBody?: {
             content: {
                 "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["order_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_orders_id_withdraw: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["order_withdrawal_body_request"];
             };
         };
         responses: {
@@ -16069,6 +19465,114 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_restrictions: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["restriction_view"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_restrictions_id: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-None-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["restriction_view"];
+                };
+            };
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_restrictions_id_appeal: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["moderation_case_appeal_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["restriction_view"];
+                };
             };
             400: {
                 headers: {
@@ -17312,6 +20816,174 @@ export interface operations {
                             has_more: boolean;
                         };
                     };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_visitor_restrictions_id: {
+        parameters: {
+            query?: {
+                secret?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["restriction_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_visitor_restrictions_id_appeal: {
+        parameters: {
+            query?: {
+                secret?: string;
+            };
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["moderation_case_appeal_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["restriction_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_visitor_tickets: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["visitor_ticket_body_request"];
+            };
+        };
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_visitor_tickets_id: {
+        parameters: {
+            query?: {
+                secret?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["support_ticket_state"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_visitor_tickets_id_messages: {
+        parameters: {
+            query?: {
+                secret?: string;
+            };
+            header: {
+                "Idempotency-Key": string;
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["support_ticket_post_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["support_ticket_state"];
                 };
             };
             400: {

@@ -13,6 +13,8 @@ export interface ServedData {
   chosen_listings?: Listing[];
   listing?: Listing;
   person?: Schemas['user_public_profile'];
+  /** Of the listing, if the market asks for the kinds of sellers. */
+  seller?: Schemas['user_public_profile'];
   listings?: ListingPage;
   seller_reviews?: ReviewPage;
   buyer_reviews?: ReviewPage;
