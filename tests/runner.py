@@ -54,10 +54,10 @@ BROKEN_VARIANTS = {
                  "reads_unconfirmed", "list_misses_waiting_rows"],
     "money": ["transfer_repeated", "refund_counted_twice", "earning_claimed_twice",
               "late_success_ignored", "claims_ignored", "webhook_lost"],
-    "books": ["fee_posted_twice", "immediate_capture_kept"],
+    "books": ["fee_posted_twice", "immediate_capture_kept", "invoice_issued_twice"],
     "deals": ["label_bought_twice", "bundle_partly_reserved"],
     "operations": ["clock_unguarded", "backup_misses_erasures"],
-    "splits": ["move_misses_writes", "feed_barrier_ignored"],
+    "splits": ["move_misses_writes", "feed_barrier_ignored", "moved_slots_counted_again"],
 }
 BROKEN_SEEDS_MAX = 100
 NOTHING_COLLECTED = 5  # pytest's exit status if no test matches

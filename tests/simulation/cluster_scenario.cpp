@@ -114,6 +114,13 @@ run_result run(run_options options, schedule faults, trace& log) {
     faults.clear();
   }
   simulated_cluster cluster(options, log, kinds);
+  if (std::ranges::count(options.workloads, "old_totals") > 0) {
+    cluster.options_of_nodes().format_delay = milliseconds{500};
+    for (machine_number number = 1; number <= cluster.machines(); ++number) {
+      auto& stored = cluster.at(number).persisted;
+      stored.program_format = stored.directory_format = 6;
+    }
+  }
   if (!cluster.start_cluster()) cluster.report_violation("L1", "the cluster does not start");
   std::vector<running_workload> work;
   for (const auto& row : workload_rows)

@@ -80,6 +80,9 @@ process::process(const process_environment& environment, const process_machine& 
     auto defaults = market::default_settings();
     defaults.delivery = simulated_delivery_table();
     defaults.categories.emplace_back().id = "shop";  // that of most workloads' listings
+    defaults.categories.emplace_back().id = "splits";
+    if (!defaults.duties) defaults.duties.emplace();
+    defaults.duties->notices.on = true;
     settings_ = std::make_unique<market::settings_copy>(std::move(defaults));
   }
   open_stores(environment);

@@ -67,6 +67,7 @@ node_actors_options options_for(const run_options& of) {
     out.limits.chain_steps_max = of.seed % 8;  // so that chains end after every possible step
     out.limits.batch_bytes_max = 2048;
     out.limits.move_step_bytes = 4096;
+    out.limits.fill_step_entities = 2;
     out.limits.move_backlog_bytes_max = 65'536;
   }
   if (!of.workloads.empty() && of.seed % 5 == 0) out.limits.retention = short_retention_for(of);
@@ -168,7 +169,9 @@ simulated_cluster::simulated_cluster(const run_options& options, trace& log,
                        },
                    .stores = small_stores,
                    .hooks = std::move(hooks),
-                   .has_settings = std::ranges::count(options.workloads, "fees") > 0 ||
+                   .has_settings = std::ranges::count(options.workloads, "notices") > 0 ||
+                                   std::ranges::count(options.workloads, "seller_report") > 0 ||
+                                   std::ranges::count(options.workloads, "fees") > 0 ||
                                    std::ranges::count(options.workloads, "labels") > 0},
       turn_random_(options.seed, "world/turns"),
       cost_random_(options.seed, "world/costs"),

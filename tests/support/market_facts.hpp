@@ -23,6 +23,8 @@ struct market_facts final : fact_sink {
   std::vector<balance::payout_item> payout_items;
   std::map<entity_id, message_facts> messages;
   std::vector<feed_facts> feeds;
+  std::vector<std::uint32_t> unfilled_slots;
+  std::vector<totals_facts> totals;
 
   void add_entity(const audited_entity& entity, pass when) override {
     auto& known = entities[entity.id];
@@ -37,6 +39,8 @@ struct market_facts final : fact_sink {
     messages[room] = one;
   }
   void add_feed(const feed_facts& one) override { feeds.push_back(one); }
+  void add_unfilled_slots(std::uint32_t slots) override { unfilled_slots.push_back(slots); }
+  void add_totals(const totals_facts& row) override { totals.push_back(row); }
 
   void replay_to(fact_sink& sink) const {
     for (const auto& [id, one] : entities)
@@ -45,6 +49,8 @@ struct market_facts final : fact_sink {
     for (const auto& one : payout_items) sink.add_payout_item(one);
     for (const auto& [room, one] : messages) sink.add_messages(room, one);
     for (const auto& one : feeds) sink.add_feed(one);
+    for (const auto slots : unfilled_slots) sink.add_unfilled_slots(slots);
+    for (const auto& row : totals) sink.add_totals(row);
     for (const auto& [id, one] : entities)
       if (one.is_in_second_pass) sink.add_entity(one.audit, pass::second);
   }

@@ -60,6 +60,7 @@ class simulated_node : public entity_router {
 
   void send(request_envelope request) override;
   void list(scan request) override;
+  std::uint32_t cluster_format() const override { return format; }
 
   /// Sends a request and runs the node until the response arrives. Returns nothing if the node has
   /// nothing left to do before that.
@@ -85,7 +86,8 @@ class simulated_node : public entity_router {
   runtime_metrics counters;
   std::map<std::string, external_port*> external_ports;
   std::vector<push> pushed;
-  bool reads_stalled = false;  ///< while true, no read of the state store runs
+  std::uint32_t format = data_format;  ///< of the cluster
+  bool reads_stalled = false;          ///< while true, no read of the state store runs
 
  private:
   struct running_node;

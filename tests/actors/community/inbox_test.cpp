@@ -70,7 +70,8 @@ TEST_CASE("an event is one message on each wanted channel with an address", "[no
         R"({"amount":null,"carrier":null,"deadline_at":null,"title":"Tent",)"
         R"("tracking_number":null,"url":null,"buyer_price":null,"seller_gets":null,)"
         R"("cause":null,"pieces":null,"piece_price":null,"bundle_size":null,)"
-        R"("outcome":null,"refund":null,"listing_id":null,"person_id":null})");
+        R"("outcome":null,"refund":null,"listing_id":null,"person_id":null,)"
+        R"("order_number":null,"withdrawn_items":null,"withdrawn_at":null})");
   CHECK(outcome.effects<store_row>().size() == 1);
   CHECK(with({.channels = channel_table{{"disputes", {}}}})
             .when(log, news("dispute.opened"))

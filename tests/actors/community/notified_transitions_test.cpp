@@ -24,6 +24,8 @@ TEST_CASE("every transition of every machine maps to templates or to none", "[no
   std::set<std::string> unmapped;
   for (const auto& [name, phases] : starts) unmapped.insert(name + " in" + phases);
 
+  const std::set<std::string> without_event{"notice.received", "notice.decided",
+                                            "restriction.issued", "restriction.decided"};
   std::ifstream file{RESALEHUB_TESTS "/actors/community/notified_transitions.txt"};
   for (std::string line; std::getline(file, line);) {
     if (line.empty() || line.starts_with('#')) continue;
@@ -33,7 +35,8 @@ TEST_CASE("every transition of every machine maps to templates or to none", "[no
     if (unmapped.erase(line.substr(0, colon)) == 0) FAIL_CHECK("no table has these transitions");
     std::istringstream templates{line.substr(colon + 2)};
     for (std::string name; std::getline(templates, name, ' ');)
-      CHECK((name == "none" || find_notification_rule(name) != nullptr));
+      CHECK((name == "none" || find_notification_rule(name) != nullptr ||
+             without_event.contains(name)));
     CHECK_FALSE(line.ends_with(' '));
   }
   for (const auto& line : unmapped) FAIL_CHECK("notified_transitions.txt lacks\n" << line << ":");

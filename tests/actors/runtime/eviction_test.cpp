@@ -2,6 +2,10 @@
 #include <map>
 #include <utility>
 
+#include "actors/accounting/billing.hpp"
+#include "actors/accounting/invoice_series.hpp"
+#include "actors/accounting/seller_report.hpp"
+#include "actors/accounting/tax_record.hpp"
 #include "actors/accounts/consents.hpp"
 #include "actors/accounts/deletion.hpp"
 #include "actors/accounts/one_time_code.hpp"
@@ -25,7 +29,9 @@
 #include "actors/promotion/campaign.hpp"
 #include "actors/shipping/shipment.hpp"
 #include "actors/staff/approval.hpp"
+#include "actors/staff/content_notice.hpp"
 #include "actors/staff/moderation_case.hpp"
+#include "actors/staff/restriction.hpp"
 #include "actors/staff/rule_book.hpp"
 #include "actors/staff/support_ticket.hpp"
 #include "actors/trade/bundle_discount.hpp"
@@ -147,7 +153,10 @@ class random_marketplace {
       give_discount_and_send_parcel(who);
       upload_and_moderate(who);
       ask_support(who);
+      send_notice_and_appeal(who);
+      issue_invoice(who);
       report_ban_to_bank_account(who);
+      ask_for_tax_data(who);
       send<deletion::command>(deletion::derive_id(who), who,
                               deletion::request{std::chrono::days{14}, {}});
       send<deletion::command>(deletion::derive_id(who), who, deletion::cancel{});
@@ -325,16 +334,42 @@ class random_marketplace {
                                                              moderation_case::policy::spam}});
     send<moderation_case::command>(held, who, moderation_case::appeal{{.text = "Why?"}});
   }
+  void issue_invoice(const user_id& who) {
+    const accounting::fee_charge charge{"2026-01", *currency::from_text("EUR"), {}, 119, 1};
+    send<billing::command>(billing::derive_id({}), market::derive_id({}),
+                           billing::follow_settings{static_cast<std::uint64_t>(keys_), {}});
+    send<invoice_series::command>(invoice_series::derive_id(who), billing::derive_id({}),
+                                  invoice_series::issue{"2026-01", 1, {}, 1900, {charge}});
+  }
   void ask_support(const user_id& who) {
     const support_ticket::support_ticket_id id{who.slot, who.unique};
     send<support_ticket::command>(id, who, support_ticket::open{{"Parcel", "Where is it?"}});
     send<support_ticket::command>(id, staff_caller, support_ticket::post{{.text = "On its way"}});
     send<support_ticket::command>(id, who, support_ticket::close{});
   }
+  void send_notice_and_appeal(const user_id& who) {
+    const moderation::content profile{moderation::content_kind::profile, who, 0, who, "A name"};
+    send<content_notice::command>(
+        content_notice::notice_id{who.slot, who.unique}, gateway_caller,
+        content_notice::submit{{profile, {}}, {moderation_case::policy::spam, "It is spam."}});
+    const restriction::restriction_id id{who.slot, who.unique};
+    send<restriction::command>(
+        id, who,
+        restriction::issue{who,
+                           {restriction::measure::account_suspended, restriction::category::spam}});
+    send<restriction::command>(id, who, restriction::appeal{{.text = "Why?"}});
+  }
   void report_ban_to_bank_account(const user_id& who) {
     send<bank_account::command>(bank_account::derive_id("shared", {}),
                                 payout_account::derive_id(who),
                                 standing_notice{.user = who, .number = 1, .is_restricted = true});
+  }
+  void ask_for_tax_data(const user_id& who) {
+    send<seller_report::command>(
+        seller_report::derive_id({}), market::derive_id({}),
+        seller_report::set_duty{static_cast<std::uint64_t>(++keys_), {.on = true}});
+    send<tax_record::command>(tax_record::derive_id(who), balance::derive_id(who),
+                              tax_record::note_rating{1, {true, 5, {{2026, true, {}}}}});
   }
   void fill_cart(const user_id& who) {
     if (const auto facts = market_.quote(any(listings_)))

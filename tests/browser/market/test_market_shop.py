@@ -102,7 +102,8 @@ def test_the_front_page_and_own_pages_show_the_owners_texts_as_text(browse, node
     expect(cards(page)).to_have_text(["Chosen racer", "Chosen racer"])
     expect(page.get_by_role("link", name="Our story")).to_have_css(
         "background-color", "rgb(142, 18, 69)")
-    expect(page.get_by_role("contentinfo").get_by_role("link")).to_have_text(["About us", "Blog"])
+    expect(page.get_by_role("contentinfo").get_by_role("link")).to_have_text(
+        ["About us", "Blog", "How results are ranked"])
     assert_accessible(page)
     assert [one.url for one in list(loaded) if b"Resale Hub" in one.body()] == []
     assert [one.url for one in loaded if "/v1/market/storefront" in one.url] == []

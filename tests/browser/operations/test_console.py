@@ -1,11 +1,13 @@
-"""The operator's console in a real browser. test_orders.py covers its disputes and its token."""
+"""The operator's console in a real browser."""
 
 import os
 import re
 
 from conftest import ROOT
 from harness.cluster import Cluster
+from harness.story import Market
 from harness.waiting import wait_until
+from operations.test_admin import TOKEN, ProtectedNode
 from playwright.sync_api import expect
 from shop.test_pages import AXE, violations
 from shop.test_shop import button, link
@@ -21,6 +23,18 @@ def check_and_record(page, name):
     if os.environ.get("RESALEHUB_RECORD"):
         page.screenshot(path=ROOT / "docs" / "images" / f"{name}.png",
                         full_page=name == "console_cluster")
+
+
+def test_operator_signs_in_finds_an_account_and_is_sent_to_the_shop_for_disputes(browse):
+    with ProtectedNode(environment={"RESALEHUB_ADMIN_TOKEN": TOKEN}) as node:
+        ada, page = Market(node.http, node.admin).person(), browse()
+        page.goto(f"http://{node.admin}/console#disputes")
+        page.get_by_label("Admin token").fill(TOKEN)
+        button(page, "Continue").click()
+        expect(page.get_by_text("/staff/disputes")).to_be_visible()
+        page.get_by_label("Id of an entity").fill(ada.email)
+        button(page, "Inspect").click()
+        expect(page.get_by_role("heading", name=ada.id)).to_be_visible()
 
 
 def test_operator_adds_and_drains_nodes_and_sees_one_die(browse):

@@ -32,16 +32,31 @@ PAGES = {
     "not_found": (None, "/nothing/here"),
     "account": ("mara", "/account"),
     "api_keys": ("aino", "/account/api-keys"),
+    "staff_overview": ("admin", "/staff/overview"),
     "staff_people": ("admin", "/staff/people"),
+    "staff_orders": ("admin", "/staff/orders"),
+    "staff_listings": ("admin", "/staff/listings"),
+    "staff_payouts": ("admin", "/staff/payouts"),
+    "staff_coupons": ("admin", "/staff/coupons"),
     "staff_person": ("admin", "/staff/people/{aino}"),
     "staff_approvals": ("admin", "/staff/approvals"),
+    "staff_order": ("admin", "/staff/orders/{order}"),
+    "staff_disputes": ("admin", "/staff/disputes"),
+    "staff_dispute": ("admin", "/staff/disputes/{dispute}"),
+    "tax_data": ("aino", "/sell/tax"),
+    "staff_tax_report": ("admin", "/staff/tax-report"),
     "staff_money": ("admin", "/staff/money"),
     "staff_debts": ("admin", "/staff/debts"),
+    "staff_books": ("admin", "/staff/books"),
+    "statement": ("aino", "/sell/statement"),
+    "invoices": ("aino", "/account/invoices"),
     "staff_audit_log": ("admin", "/staff/audit-log"),
     "staff_cases": ("admin", "/staff/cases"),
     "staff_rules": ("admin", "/staff/rules"),
     "staff_tickets": ("admin", "/staff/tickets"),
     "report": ("mara", "/report/{listing}/0"),
+    "notice": (None, "/report/{listing}/0"),
+    "ranking": (None, "/ranking"),
     "cases": ("mara", "/cases"),
     "case": ("mara", "/cases/{case}"),
     "support": ("mara", "/support?from=/cart"),
@@ -56,6 +71,7 @@ PAGES = {
     "coupons": ("aino", "/sell/coupons"),
     "your_data": ("aino", "/account/privacy"),
     "vacation": ("aino", "/sell/vacation"),
+    "seller_kind": ("aino", "/sell/kind"),
     "checkout": ("mara", "/checkouts/{checkout}"),
     "bought": ("mara", "/checkouts/{bought}"),
     "orders": ("mara", "/orders"),
@@ -80,7 +96,7 @@ PAGES = {
     "sales": ("aino", "/orders?role=seller"),
 }
 # The pages of which the manual shows a picture.
-PICTURED = {"listing", "checkout", "order", "conversation", "payouts", "staff_rules"}
+PICTURED = {"listing", "checkout", "order", "conversation", "payouts"}
 LANGUAGES = {"en": "en-GB", "de": "de-DE"}
 JAVASCRIPT_BYTES_MAX = 150_000
 PICTURE_BYTES_MAX = 60_000

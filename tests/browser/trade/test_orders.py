@@ -7,7 +7,6 @@ from harness.payouts import balance, wait_for
 from harness.story import Market, euros
 from harness.waiting import wait_until
 from playwright.sync_api import expect
-from operations.test_admin import TOKEN, ProtectedNode
 from shop.shop_steps import button, fill, heading, link
 
 PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
@@ -177,7 +176,7 @@ def test_a_seller_finds_a_sale_and_takes_a_part_of_it_back(browse, market):
         expect(step).to_contain_text(text)
 
 
-def test_a_dispute_shows_photos_and_what_was_sold_to_both_sides_and_the_operator(browse, market):
+def test_a_dispute_shows_photos_and_what_was_sold_to_both_sides_and_support(browse, market):
     sam, ada = market.seller("Sam"), market.person("Ada")
     cover = pictures.upload(sam, photo_file(2)["buffer"])
     listing = sam.sell(description="Genuine leather", images=[cover["id"]])
@@ -209,15 +208,16 @@ def test_a_dispute_shows_photos_and_what_was_sold_to_both_sides_and_the_operator
     button(buyer, "Picture 1").first.click()
     expect_photos(buyer, ".viewer img", 1)
 
-    operator = browse()
-    operator.goto(f"http://{market.admin}/console#disputes/{buyer.url.rpartition('/')[2]}")
-    expect(operator.get_by_text("Genuine leather")).to_be_visible()
-    expect_photos(operator, ".dispute-photos img", 4)
+    desk = browse(market.staff("support"))
+    desk.goto(f"/staff/disputes/{buyer.url.rpartition('/')[2]}")
+    expect(desk.get_by_text("Genuine leather")).to_be_visible()
+    expect_photos(desk, ".order-photos img", 4)
 
 
-def test_an_operator_decides_a_dispute(browse):
-    with ProtectedNode(environment={"RESALEHUB_ADMIN_TOKEN": TOKEN}) as node:
-        buyer, seller = buy(browse, Market(node.http, node.admin))
+def test_the_only_administrator_decides_a_dispute(browse):
+    with Node() as node:
+        market = Market(node.http, node.admin)
+        buyer, seller = buy(browse, market)
         take_step(seller, "Mark as shipped", {"Carrier": "DHL"})
         take_step(buyer, "Report a problem", {"What happened?": "<b>Bent</b>"}, choice="Damaged")
         for page in buyer, seller:
@@ -229,18 +229,15 @@ def test_an_operator_decides_a_dispute(browse):
         expect(seller.get_by_text("A new wheel costs 15")).to_be_visible()
         take_step(buyer, "Ask our team to decide")
 
-        operator = browse()
-        operator.goto(f"http://{node.admin}/console#disputes")
-        operator.get_by_label("Admin token").fill(TOKEN)
-        button(operator, "Continue").click()
-        link(operator, "Blue bicycle").click()
-        expect(operator.get_by_text("<b>Bent</b>")).to_be_visible()
-        expect(operator.get_by_text("A new wheel costs 15")).to_be_visible()
-        operator.get_by_label("Outcome").select_option("refund_partial")
-        operator.get_by_label("Amount").fill("15")
-        operator.get_by_label("Reasons").fill("The wheel must be replaced.")
-        button(operator, "Decide").click()
-        expect(operator.get_by_text("Status: resolved")).to_be_visible()
+        owner = browse(market.staff("administrator"))
+        owner.goto("/staff/disputes")
+        link(owner, "Blue bicycle").click()
+        expect(owner.get_by_text("<b>Bent</b>")).to_be_visible()
+        expect(owner.get_by_text("A new wheel costs 15")).to_be_visible()
+        owner.get_by_role("radio", name="Partial refund").check()
+        fill(owner, {"Amount": "15", "Reasons, shown to both sides": "The wheel must be replaced."})
+        button(owner, "Decide").click()
+        expect(heading(owner, "Decided by staff")).to_be_visible()
 
         for page in buyer, seller:
             take_step(page, "Accept the decision")

@@ -74,6 +74,18 @@ class echo_session final : public websocket_handler {
   std::shared_ptr<websocket_sender> sender_;
 };
 
+class one_part_stream final : public body_stream {
+ public:
+  explicit one_part_stream(bool fails) : fails_(fails) {}
+  task<std::string> next() override { co_return std::exchange(part_, {}); }
+  void end() override {}
+  bool is_cut_short() const override { return fails_; }
+
+ private:
+  std::string part_ = "part";
+  bool fails_;
+};
+
 class test_application final : public http_application {
  public:
   task<http_response> respond(http_request& request) override {
@@ -84,6 +96,9 @@ class test_application final : public http_application {
     if (request.path == "/nothing") co_return http_response{.status = 204};
     if (request.path == "/secret") co_return http_response{.status = 401};
     if (request.path == "/big") co_return http_response{.body = std::string(8'000'000, 'b')};
+    if (request.path == "/stream")
+      co_return http_response{.stream =
+                                  std::make_shared<one_part_stream>(request.query == "fails")};
     if (request.path == "/throw") throw std::runtime_error("a bug");
     http_response response{.content_type = "text/plain", .fields = {{"X-Bad", "a\r\nb"}}};
     response.body = std::string(name_of(request.method)) + " " + request.path + " " + request.body;

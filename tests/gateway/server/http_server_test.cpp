@@ -49,6 +49,15 @@ TEST_CASE("an error that is not about framing keeps the connection open") {
   CHECK(contains(client.read_response(), "now a"));
 }
 
+TEST_CASE("a stream that is cut short ends without the last chunk") {
+  http_server_fixture world;
+  raw_client whole(world.port), cut(world.port);
+  whole.send(get_request("/stream"));
+  CHECK(whole.read_to_end().ends_with("4\r\npart\r\n0\r\n\r\n"));
+  cut.send(get_request("/stream?fails"));
+  CHECK(cut.read_to_end().ends_with("4\r\npart\r\n"));
+}
+
 TEST_CASE("an error response to HEAD has no content") {
   for (const auto& head :
        {"HEAD /now HTTP/1.1\r\n" + host + "bad\r\n\r\n", "HEAD /now HTTP/2.0\r\n" + host + "\r\n",

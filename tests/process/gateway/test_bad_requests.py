@@ -160,6 +160,7 @@ def test_other_users_resources_are_not_found(prober, market, roles):
         "hooks": {},
         "media": {}, "uploads": {},  # test_pictures.py tries those of other people
         "unsubscribe": {},
+        "notices": {}, "restrictions": {}, "visitor": {},  # test_notices.py tries those of others
         "devices": bea.api.post("/v1/devices", {
             "endpoint": "https://127.0.0.1/", "keys": {"p256dh": "B" * 87, "auth": "A" * 22}}).json,
         "listings": {"id": owner.draft()["id"]},

@@ -53,7 +53,7 @@ std::string table_cell(std::string text) {
 
 bool needs_splits(bug which) {
   return which == bug::move_misses_writes || which == bug::feed_barrier_ignored ||
-         which == bug::moved_slots_unchecked;
+         which == bug::moved_slots_unchecked || which == bug::moved_slots_counted_again;
 }
 
 /// Returns the workloads that expose a variant, or none if those of the seeds do so soon enough.
@@ -65,6 +65,7 @@ std::vector<std::string> workloads_for(bug which) {
     case retired_member_returns: return {"registers"};
     case move_misses_writes:
     case feed_barrier_ignored: return {"registers", "splits"};
+    case moved_slots_counted_again: return {"totals", "splits"};
     case stale_append_counted:
     case tickets_reused: return {"stragglers"};
     case clock_unguarded: return {"deadlines"};
@@ -78,6 +79,7 @@ std::vector<std::string> workloads_for(bug which) {
     case fan_out_not_retried:
     case feed_duplicates_appended: return {"feed"};
     case bundle_partly_reserved: return {"bundles"};
+    case invoice_issued_twice: return {"invoices"};
     case label_bought_twice: return {"labels"};
     case version_unchecked: return {"carts"};
     case erased_entity_stays_loaded: return {"erasures"};

@@ -186,7 +186,7 @@ class split_workload final : public client_workload {
   /// "values" is the index of the simulator's registers, which no workload lists.
   static bool may_stay(std::string_view index) {
     return std::ranges::any_of(
-        std::array{"feed", "audit/", "erasure_marker", "slot_ownership", "values"},
+        std::array{"feed", "audit/", "figures", "erasure_marker", "slot_ownership", "values"},
         [&](const char* start) { return index.starts_with(start); });
   }
 

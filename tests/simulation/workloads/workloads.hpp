@@ -20,8 +20,11 @@ std::unique_ptr<workload> make_cart_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_picture_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_room_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_ban_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_notice_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_backup_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_seller_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_seller_report_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_invoice_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_list_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_region_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_search_workload(simulated_cluster& cluster);
@@ -45,6 +48,7 @@ std::unique_ptr<workload> make_resizing_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_straggler_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_wish_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_takeover_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_totals_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_webhook_workload(simulated_cluster& cluster);
 
 struct workload_row {
@@ -52,7 +56,7 @@ struct workload_row {
   std::unique_ptr<workload> (*make)(simulated_cluster& cluster);
 };
 /// No seed draws the first rows: `--splits` and `--resizing` add some, `--workloads` the others.
-inline constexpr std::size_t undrawn_workloads = 10;
+inline constexpr std::size_t undrawn_workloads = 15;
 inline constexpr std::array workload_rows{
     workload_row{"splits", make_split_workload},
     workload_row{"resizing", make_resizing_workload},
@@ -63,7 +67,12 @@ inline constexpr std::array workload_rows{
     workload_row{"bundles", make_bundle_workload},
     workload_row{"labels", make_label_workload},
     workload_row{"evidence", make_evidence_workload},
+    workload_row{"notices", make_notice_workload},
     workload_row{"stragglers", make_straggler_workload},
+    workload_row{"totals", make_totals_workload},
+    workload_row{"old_totals", make_totals_workload},
+    workload_row{"seller_report", make_seller_report_workload},
+    workload_row{"invoices", make_invoice_workload},
     workload_row{"registers", make_register_workload},
     workload_row{"emails", make_email_workload},
     workload_row{"outbox", make_outbox_workload},
