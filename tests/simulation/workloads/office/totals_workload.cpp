@@ -7,6 +7,7 @@
 
 #include <deque>
 
+#include "actors/market/presets.hpp"
 #include "actors/trade/checkout.hpp"
 #include "actors/trade/order.hpp"
 #include "base/json.hpp"
@@ -67,6 +68,8 @@ class totals_workload final : public client_workload {
     auto first = std::move(steps.front());
     steps.pop_front();
     send(std::move(first), [=, this](const client_response& response) {
+      if (refused_with(response, code::validation_failed))
+        report_violation("totals", "a step of a client was " + describe_outcome(response));
       if (steps.empty() || stopped()) return then(steps.empty() ? response : client_response{});
       play(steps, then);
     });
@@ -86,9 +89,10 @@ class totals_workload final : public client_workload {
     script steps;
     const auto seller = sign_up(steps);
     const listing_id id{seller.slot, derive_ulid(fresh_key())};
-    // Many categories make the open totals grow, so that they are folded.
-    const auto category = "totals_" + std::to_string(random_.below(40));
-    const money price{random_.between(100, 9999), unit_};
+    // Many categories and currencies make the open totals grow, so that they are folded.
+    const auto category = categories_[random_.below(categories_.size())].id.value;
+    const money price{random_.between(100, 9999),
+                      *currency::from_text(random_.one_of(currencies_))};
     steps.push_back(step(
         id, seller,
         listing::create{
@@ -116,20 +120,21 @@ class totals_workload final : public client_workload {
            const auto paid = *decode_any_format<checkout::view>((*response)->bytes);
            for (const auto& order : paid.order_ids) {
              ++acknowledged_;
-             cluster_.time().after(random_.exponential(2000) * millisecond_ns,
-                                   [=, this] { change(order, buyer, seller); });
+             cluster_.time().after(random_.exponential(2000) * millisecond_ns, [=, this] {
+               change(order, buyer, seller, quote.unit_price.currency);
+             });
            }
          });
   }
 
-  void change(const order_id& id, const user_id& buyer, const user_id& seller) {
+  void change(const order_id& id, const user_id& buyer, const user_id& seller, currency unit) {
     if (stopped()) return;
     script steps{step(id, seller, order::ship{{"DHL"}})};
     const milliseconds long_time = std::chrono::days{30};
     switch (random_.below(4)) {
       case 0: steps = {step(id, buyer, order::cancel{})}; break;
       case 1:
-        steps.push_back(step(id, seller, order::refund{{to_text(id), money{50, unit_}}}));
+        steps.push_back(step(id, seller, order::refund{{to_text(id), money{50, unit}}}));
         break;
       case 2:
         steps.push_back(step(id, seller, order::mark_delivered{}));
@@ -192,12 +197,13 @@ class totals_workload final : public client_workload {
       return "the totals are not filled in";
     const auto found = verify::check_invariants(facts);
     if (auto unresolved = judge(found); !unresolved.empty()) return unresolved;
-    const auto unit = unit_.text();
-    const auto key = figure_name{figure::orders, unit}.key();
     std::int64_t orders = 0;
-    for (const auto& row : facts.totals)
-      if (row.key.front() == static_cast<char>(totals_span::month) && row.sums.contains(key))
-        orders += row.sums.at(key);
+    for (const auto& unit : currencies_) {
+      const auto key = figure_name{figure::orders, unit}.key();
+      for (const auto& row : facts.totals)
+        if (row.key.front() == static_cast<char>(totals_span::month) && row.sums.contains(key))
+          orders += row.sums.at(key);
+    }
     if (orders < acknowledged_ || orders > attempted_)
       return "the totals have " + std::to_string(orders) + " orders, after " +
              std::to_string(acknowledged_) + " of " + std::to_string(attempted_) + " purchases";
@@ -206,7 +212,9 @@ class totals_workload final : public client_workload {
     return {};
   }
 
-  const currency unit_ = *currency::from_text("NZD");  ///< no other workload uses it
+  /// No other workload uses them.
+  const std::vector<std::string> currencies_{"NZD", "SGD", "MXN", "ZAR", "THB", "INR"};
+  const std::vector<market::category> categories_ = market::default_settings().categories;
   std::uint64_t people_ = 0;
   std::int64_t attempted_ = 0;
   std::int64_t acknowledged_ = 0;
