@@ -48,9 +48,15 @@ class seller_report_workload final : public client_workload {
     duty_.on = true;
     for (machine_number number = 1; number <= cluster_.machines(); ++number) install_duty(number);
     response_of(1, announcement());
-    check_eventually("seller_report", 6 * delivery_limit_ns, [this] {
+    const auto pass_one_step = [this] {
       advance_clocks(tax_record::step_interval);
-      cluster_.run_for(2 * second_ns);
+      cluster_.run_for(second_ns);
+    };
+    // An audit reads everything, so the first one waits until the holds can have started.
+    cluster_.run_for(second_ns);
+    for (auto left = tax_record::reminders_needed; left > 0; --left) pass_one_step();
+    check_eventually("seller_report", 6 * delivery_limit_ns, [&] {
+      pass_one_step();
       return audit();
     });
   }
