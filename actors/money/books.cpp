@@ -249,9 +249,18 @@ result<reply_value> ask(const state& s, const query& q, const context& ctx) {
 
 // -- kind -----------------------------------------------------------------------------------------
 
+static void add_provider_fees(std::string_view row, figure_list& figures) {
+  const auto posted = unpack_trusted<ledger::transaction>(row, "a ledger row can be read");
+  const auto unit = posted.currency.text();
+  for (const auto& entry : posted.entries)
+    if (entry.account == ledger::account_kind::provider_fees)
+      add_figure(figures, posted.at, {figure::provider_fees, unit}, -entry.amount);
+}
+
 RESALEHUB_ENTITY_KIND("books", .transitions = table.describe(),
                       .personal_data = personal_data_use::none,
                       .indexes = {{"statement", row_slot::id_in_index_name},
-                                  {"ledger", row_slot::id_text_starts_key}})
+                                  {"ledger", row_slot::id_text_starts_key}},
+                      .add_ledger_figures = add_provider_fees)
 
 }  // namespace resalehub::books

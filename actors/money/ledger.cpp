@@ -68,21 +68,30 @@ sale_shares shares_of(const sale& sold) {
 
 namespace {
 
-void post(std::vector<effect>& effects, const context& ctx, reason why, currency unit,
-          std::vector<ledger_entry> entries) {
+transaction make_transaction(const context& ctx, reason why, currency unit,
+                             std::vector<ledger_entry> entries) {
   std::erase_if(entries, [](const ledger_entry& entry) { return entry.amount == 0; });
-  if (entries.empty()) return;
+  return {.source = ctx.self,
+          .reason = why,
+          .at = ctx.now,
+          .currency = unit,
+          .entries = std::move(entries)};
+}
+
+void store_transaction(std::vector<effect>& effects, const context& ctx,
+                       const transaction& posted) {
+  if (posted.entries.empty()) return;
   // The currency is part of the key because a balance claims all its currencies in one decision.
   auto key = key_prefix(ctx.self) + row_key::ascending(ctx.version);
-  key.append(name_of(why)).append(unit.text());
-  const transaction posted{.source = ctx.self,
-                           .reason = why,
-                           .at = ctx.now,
-                           .currency = unit,
-                           .entries = std::move(entries)};
+  key.append(name_of(posted.reason)).append(posted.currency.text());
   effects.emplace_back(store_row{.index = std::string{transactions_index},
                                  .key = std::move(key),
                                  .value = row_in_format(packed(posted), ctx.format)});
+}
+
+void post(std::vector<effect>& effects, const context& ctx, reason why, currency unit,
+          std::vector<ledger_entry> entries) {
+  store_transaction(effects, ctx, make_transaction(ctx, why, unit, std::move(entries)));
 }
 
 }  // namespace
@@ -104,17 +113,58 @@ void post_payment(std::vector<effect>& effects, const context& ctx, currency uni
 }
 
 void post_sale(std::vector<effect>& effects, const context& ctx, const sale& before,
-               const sale& after) {
+               const sale& after, const user_id& buyer) {
   const auto from = shares_of(before);
   const auto to = shares_of(after);
-  post(effects, ctx, before == sale{} ? reason::sale : reason::sale_adjustment, after.paid.currency,
-       {{account_kind::payment, after.payment, from.paid - to.paid},
-        {account_kind::commission, {}, from.marketplace_discount - to.marketplace_discount},
-        {account_kind::seller, after.seller, to.earning - from.earning},
-        {account_kind::commission, {}, to.fees() - from.fees()},
-        {account_kind::seller, after.seller, from.postage_debt - to.postage_debt},
-        {account_kind::postage_held, {}, to.postage_held - from.postage_held},
-        {account_kind::postage, {}, to.postage - from.postage}});
+  const bool is_new = before == sale{};
+  // `change_of_sale` relies on the order of the entries.
+  const std::initializer_list<ledger_entry> entries{
+      {account_kind::payment, after.payment, from.paid - to.paid},
+      {account_kind::commission, {}, from.marketplace_discount - to.marketplace_discount},
+      {account_kind::seller, after.seller, to.earning - from.earning},
+      {account_kind::commission, {}, to.fees() - from.fees()},
+      {account_kind::seller, after.seller, from.postage_debt - to.postage_debt},
+      {account_kind::postage_held, {}, to.postage_held - from.postage_held},
+      {account_kind::postage, {}, to.postage - from.postage}};
+  auto posted = make_transaction(ctx, is_new ? reason::sale : reason::sale_adjustment,
+                                 after.paid.currency, entries);
+  // In rare cases, only an entry of 0 tells the coupon from the fees.
+  if (change_of_sale(posted).fees != to.fees() - from.fees()) {
+    posted.entries = entries;
+    std::erase_if(posted.entries, [](const ledger_entry& entry) {
+      return entry.amount == 0 && entry.account != account_kind::commission;
+    });
+  }
+  if (to.buyer_fee != from.buyer_fee) posted.buyer_fee = {buyer, to.buyer_fee - from.buyer_fee};
+  if (is_new && to.earning == 0 && to.commission > 0) posted.seller = after.seller;
+  store_transaction(effects, ctx, posted);
+}
+
+user_id seller_of(const transaction& posted) {
+  for (const auto& entry : posted.entries)
+    if (entry.account == account_kind::seller) return user_id{entry.owner};
+  return posted.seller.value_or(user_id{});
+}
+
+sale_change change_of_sale(const transaction& posted) {
+  const bool has_both =
+      std::ranges::count(posted.entries, account_kind::commission, &ledger_entry::account) == 2;
+  sale_change change;
+  bool is_behind_discount = false;
+  for (const auto& [account, owner, amount] : posted.entries) {
+    if (account == account_kind::payment) change.paid = -amount;
+    if (account == account_kind::seller) change.seller_balance += amount;
+    if (account == account_kind::commission) {
+      // Entries of 0 are left out. If the position does not tell, the sign does: a coupon grows and
+      // shrinks with the payment.
+      const bool is_discount = !is_behind_discount &&
+                               (has_both || change.paid == 0 || (change.paid > 0) == (amount < 0));
+      if (is_discount) change.marketplace_discount = -amount;
+      else change.fees = amount;
+    }
+    is_behind_discount |= account != account_kind::payment;
+  }
+  return change;
 }
 
 void post_label(std::vector<effect>& effects, const context& ctx, const money& cost) {

@@ -45,15 +45,36 @@ struct ledger_entry {
   entity_id owner;      ///< none for the accounts that exist only once
   std::int64_t amount;  ///< in minor units; a credit is positive, a debit negative
 };
+/// The part of a sale's fees, or of their change, that is the buyer's fee.
+struct buyer_charge {
+  user_id buyer;
+  std::int64_t amount;
+};
 struct transaction {
   entity_id source;  ///< the entity that has posted it
   ledger::reason reason;
   instant at;
   resalehub::currency currency;
   std::vector<ledger_entry> entries;
+  std::optional<buyer_charge> buyer_fee = {};
+  std::optional<user_id> seller = {};  ///< of a sale with a commission but without an earning
+  static constexpr std::string_view packed_only_if_set[] = {"buyer_fee", "seller"};
 };
 RESALEHUB_DESCRIBE(ledger_entry, account, owner, amount)
-RESALEHUB_DESCRIBE(transaction, source, reason, at, currency, entries)
+RESALEHUB_DESCRIBE(buyer_charge, buyer, amount)
+RESALEHUB_DESCRIBE(transaction, source, reason, at, currency, entries, buyer_fee, seller)
+
+/// Returns no id if the transaction names no seller.
+user_id seller_of(const transaction& posted);
+
+/// The changes that one transaction of an order makes. A refund has negative numbers.
+struct sale_change {
+  std::int64_t paid = 0;
+  std::int64_t marketplace_discount = 0;
+  std::int64_t fees = 0;  ///< the commission and the buyer's fee
+  std::int64_t seller_balance = 0;
+};
+sale_change change_of_sale(const transaction& posted);
 
 // -- shares ---------------------------------------------------------------------------------------
 
@@ -128,7 +149,7 @@ void post_payment(std::vector<effect>& effects, const context& ctx, currency uni
 
 /// Posts the change of the sale of the order `ctx.self`. `before` is `sale{}` for a new order.
 void post_sale(std::vector<effect>& effects, const context& ctx, const sale& before,
-               const sale& after);
+               const sale& after, const user_id& buyer = {});
 
 /// Posts the cost of the label of the shipment `ctx.self`, or with a negative cost its voiding.
 void post_label(std::vector<effect>& effects, const context& ctx, const money& cost);
