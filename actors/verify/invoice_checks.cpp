@@ -1,0 +1,153 @@
+#include "actors/verify/invoice_checks.hpp"
+
+#include <map>
+
+#include "actors/accounting/billing.hpp"
+#include "actors/accounting/invoice_series.hpp"
+#include "actors/money/earning.hpp"
+#include "actors/promotion/campaign.hpp"
+#include "actors/trade/order.hpp"
+
+namespace resalehub::verify {
+namespace {
+
+template <class State>
+State state_for_invoices(const audited_entity& entity) {
+  State s{};
+  check(entity.state.empty() || unpack(entity.state, s), "an audited state can be read");
+  return s;
+}
+
+std::string posting_month(instant at) { return to_rfc3339(at).substr(0, 7); }
+
+std::string name_of_fee(const std::string& month, const std::string& supplied_in, currency unit,
+                        accounting::fee_kind fee) {
+  return '"' + std::string{name_of(fee)} + "\" of " + supplied_in + " in " + unit.text() +
+         ", posted in " + month + ',';
+}
+
+std::map<std::string, std::int64_t> parts_of_total(const std::string& month,
+                                                   const accounting::invoice_total& total) {
+  const auto suffix = " of " + month + " in " + total.amount.gross.currency.text();
+  return {{"invoices" + suffix, total.invoices},
+          {"credit notes" + suffix, total.credit_notes},
+          {"net" + suffix, total.amount.net.amount},
+          {"VAT" + suffix, total.amount.vat.amount},
+          {"gross" + suffix, total.amount.gross.amount}};
+}
+
+/// Each line's VAT must be within half a minor unit of the exact one.
+bool has_right_amounts(const accounting::invoice& one) {
+  __extension__ using wide = __int128;
+  auto [net, vat, gross] = one.total;
+  const bool is_credit_note = one.kind == accounting::invoice_kind::credit_note;
+  if (is_credit_note != (gross.amount < 0)) return false;
+  for (const auto& [fee, count, amount] : one.lines) {
+    const wide whole = 10'000 + one.vat_bp;
+    const auto error = 2 * (whole * amount.vat.amount - wide{amount.gross.amount} * one.vat_bp);
+    if (error > whole || -error > whole) return false;
+    if (amount.net.amount + amount.vat.amount != amount.gross.amount) return false;
+    net.amount -= amount.net.amount;
+    vat.amount -= amount.vat.amount;
+    gross.amount -= amount.gross.amount;
+  }
+  return net.amount == 0 && vat.amount == 0 && gross.amount == 0;
+}
+
+}  // namespace
+
+void invoice_checks::add_entity(const audited_entity& entity, pass when) {
+  const auto& id = entity.id;
+  if (when == pass::first) {
+    if (billing::billing_id::has_same_kind(id)) add_billing(entity);
+  } else if (invoice_series_id::has_same_kind(id)) {
+    add_series(entity);
+  } else if (order_id::has_same_kind(id)) {
+    const auto sale = order::sale_of(state_for_invoices<order::state>(entity));
+    sums_.add_claim({id, topic::posted_fees}, ledger::shares_of(sale).fees());
+  } else if (earning_id::has_same_kind(id)) {
+    const auto s = state_for_invoices<earning::state>(entity);
+    sums_.add_term({s.order, topic::statement_source, to_text(s.latest.seller)}, 1);
+  } else if (campaign_id::has_same_kind(id)) {
+    const auto seller = state_for_invoices<campaign::state>(entity).seller;
+    sums_.add_term({id, topic::statement_source, to_text(seller)}, 1);
+  }
+}
+
+void invoice_checks::add_billing(const audited_entity& entity) {
+  billing_ = entity.id;
+  const auto s = state_for_invoices<billing::state>(entity);
+  for (const auto& [month, one] : s.months) {
+    if (!one.closed_at) continue;
+    closed_months_.insert(month);
+    for (const auto& total : one.totals)
+      for (const auto& [part, value] : parts_of_total(month, total))
+        sums_.add_claim({billing_, topic::invoice_total, part}, value);
+  }
+}
+
+void invoice_checks::add_series(const audited_entity& entity) {
+  const auto s = state_for_invoices<invoice_series::state>(entity);
+  const auto violate = [&](std::string detail) {
+    sums_.report({invariant::invoices_recounted, {entity.id}, std::move(detail)}, true);
+  };
+  const auto prefix = 'S' + std::to_string(s.series);
+  sums_.add_term({billing_, topic::series_owners, prefix}, 1);
+  sums_.add_claim({billing_, topic::series_owners, prefix}, 1, {entity.id});
+  std::map<std::string, std::int64_t> invoiced;
+  std::uint64_t position = 0;
+  for (const auto& one : s.documents) {
+    const auto digits = std::to_string(++position);
+    auto expected = prefix + '-';
+    expected.append(4 - std::min<std::size_t>(digits.size(), 4), '0').append(digits);
+    if (one.number != expected) violate("the series has " + one.number + " for " + expected);
+    if (!has_right_amounts(one)) violate("the amounts of " + one.number + " do not add up");
+    if (!closed_months_.contains(one.month)) continue;
+    for (const auto& line : one.lines)
+      invoiced[name_of_fee(one.month, one.supplied_in, line.amount.gross.currency, line.fee)] +=
+          line.amount.gross.amount;
+    const std::int64_t credit_notes = one.total.gross.amount < 0 ? 1 : 0;
+    for (const auto& [part, value] :
+         parts_of_total(one.month, {1 - credit_notes, credit_notes, one.total}))
+      sums_.add_term({billing_, topic::invoice_total, part}, value);
+  }
+  for (const auto& [part, value] : invoiced)
+    sums_.add_claim({entity.id, topic::invoiced_fee, part}, value);
+}
+
+void invoice_checks::add_transaction(const ledger::transaction& one) {
+  add_source_of_statements(one);
+  const bool is_click = campaign_id::has_same_kind(one.source);
+  if (!is_click && !order_id::has_same_kind(one.source)) return;
+  // The order's own shares check `change_of_sale`, which the billing uses as well.
+  const auto fees = is_click ? -one.entries.front().amount : ledger::change_of_sale(one).fees;
+  if (!is_click) sums_.add_term({one.source, topic::posted_fees}, fees);
+  if (closed_months_.empty()) return;
+  if (is_click || sale_.source != one.source) sale_ = one;
+  const auto month = posting_month(one.at);
+  const auto supplied_in = posting_month(sale_.at);
+  if (!closed_months_.contains(month) || !closed_months_.contains(supplied_in)) return;
+  const auto add = [&](const user_id& customer, accounting::fee_kind fee, std::int64_t amount) {
+    if (customer.is_none()) return;
+    sums_.add_term({invoice_series::derive_id(customer), topic::invoiced_fee,
+                    name_of_fee(month, supplied_in, one.currency, fee)},
+                   amount);
+  };
+  using enum accounting::fee_kind;
+  const auto of_buyer = sale_.buyer_fee && one.buyer_fee ? *one.buyer_fee : ledger::buyer_charge{};
+  add(of_buyer.buyer, buyer_fee, of_buyer.amount);
+  add(ledger::seller_of(sale_), is_click ? advertising : commission, fees - of_buyer.amount);
+}
+
+/// A statement reads the seller's balance, campaigns, and the orders that have an earning.
+void invoice_checks::add_source_of_statements(const ledger::transaction& one) {
+  const auto seller = ledger::seller_of(one);
+  if (seller.is_none() || one.source == balance::derive_id(seller)) return;
+  if (std::exchange(claimed_source_, one.source) == one.source) return;
+  std::vector<entity_id> named{one.source};
+  if (order_id::has_same_kind(one.source))
+    named.push_back(earning::derive_id(seller, order_id{one.source}));
+  sums_.add_claim({one.source, topic::statement_source, to_text(seller)}, 1, std::move(named));
+}
+
+}  // namespace resalehub::verify

@@ -1,0 +1,32 @@
+#pragma once
+/// Recounts the invoices and credit notes from the ledger, and checks that the sellers' statements
+/// reach all their transactions. The months that are closed in the first pass are recounted, so no
+/// closing in progress can explain a mismatch. One thread at a time.
+
+#include <set>
+
+#include "actors/verify/comparisons.hpp"
+
+namespace resalehub::verify {
+
+class invoice_checks {
+ public:
+  explicit invoice_checks(comparisons& sums) : sums_(sums) {}
+
+  void add_entity(const audited_entity& entity, pass when);
+  /// The transactions of a source must follow each other, oldest first.
+  void add_transaction(const ledger::transaction& one);
+
+ private:
+  void add_billing(const audited_entity& entity);
+  void add_series(const audited_entity& entity);
+  void add_source_of_statements(const ledger::transaction& one);
+
+  comparisons& sums_;
+  entity_id billing_;
+  std::set<std::string> closed_months_;
+  ledger::transaction sale_ = {};  ///< the latest one
+  entity_id claimed_source_;
+};
+
+}  // namespace resalehub::verify
