@@ -10,6 +10,7 @@ import { formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
 import { Fact, formatMoment, OrderAddress, orderNumber, OrderTotals, pricesOf } from './order_facts';
+import { OrderSeller } from './seller_kind';
 import { Load, Page } from '../ui/page';
 
 export default function Receipt() {
@@ -38,6 +39,7 @@ export default function Receipt() {
               <OrderAddress order={order} />
               <Fact name={t.orders.payment}>{t.orders.payments[order.payment_status]}</Fact>
             </dl>
+            <OrderSeller order={order} />
             <table>
               <thead>
                 <tr>
