@@ -3,16 +3,12 @@
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/user.hpp"
 #include "actors/entity/refusals.hpp"
+#include "gateway/api/staff/restrictions.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
 namespace {
-
-struct restriction_body {
-  user::restriction_reason reason;
-};
-RESALEHUB_DESCRIBE(restriction_body, reason)
 
 task<result<user::view>> read_account_by_email(const request_context& context,
                                                std::string_view written) {
@@ -42,11 +38,6 @@ handler_result set_account_roles(request_context& context, const user::set_roles
   if (context.path_parameters.at(0) == to_text(context.caller_id()))
     co_return problem{code::forbidden, "Another administrator must change your roles."};
   co_return co_await context.relay_to_path(command);
-}
-
-template <account_standing To>
-handler_result restrict_account(request_context& context, const restriction_body& body) {
-  return context.relay_to_path(user::set_standing{.standing = To, .reason = body.reason});
 }
 
 handler_result reinstate_account(request_context& context) {
