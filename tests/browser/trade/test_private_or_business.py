@@ -93,6 +93,10 @@ def test_a_business_shows_its_details_and_its_buyer_withdraws(market, browse):
     expect(buyer.get_by_text("Withdrawn on")).to_be_visible()
     expect(buyer.locator("address")).to_contain_text("Hafenstraße 5")
     mail.take("order.withdrawal_confirmed")
+    support = browse(market.staff("support"))
+    support.goto(f"/staff/orders/{order['id']}")
+    for text in "14 days to withdraw", "Withdrawn on":
+        expect(support.get_by_text(text)).to_be_visible()
 
 
 @pytest.mark.usefixtures("kinds_on")

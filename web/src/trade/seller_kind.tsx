@@ -12,6 +12,7 @@ import type { Checkout, Listing, Order } from '../api/types';
 import { useStorefront } from '../market/storefront';
 import { countryName } from '../texts/format';
 import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { Icon } from '../ui/icons';
 
 export type Declaration = components['schemas']['user_seller_declaration'];
@@ -115,9 +116,21 @@ export function ProductSafety({ listing: { product_safety } }: { listing: Listin
   return <LegalFacts title={t.title} facts={safetyParts.map((part) => [t[part], product_safety?.[part]])} />;
 }
 
+/** For staff, whom the buyer's sentences do not address. */
+function KindAndPeriod({ kind, days }: { kind: SellerKind; days: number }) {
+  const t = useToolTexts();
+  return (
+    <p>
+      <strong>{t.sellers.kinds[kind]}</strong> <span className="quiet">· {t.declaration.periods[kind]({ days })}</span>
+    </p>
+  );
+}
+
 /** The seller of an order as at the time of the purchase. */
 export function OrderSeller({ order: { id, seller_terms } }: { order: Order }) {
-  const base = useLocation().pathname.startsWith('/staff/') ? '/v1/admin/orders' : '/v1/orders';
+  const isForStaff = useLocation().pathname.startsWith('/staff/');
+  const Kind = isForStaff ? KindAndPeriod : KindNote;
+  const base = isForStaff ? '/v1/admin/orders' : '/v1/orders';
   const { data } = useQuery({
     queryKey: ['sold by', id],
     queryFn: () => bodyOf(api.GET(`${base}/{id}/seller`, { params: { path: { id } } })),
@@ -127,7 +140,7 @@ export function OrderSeller({ order: { id, seller_terms } }: { order: Order }) {
   if (!seller_terms) return null;
   return (
     <div className="seller-kind">
-      <KindNote kind={seller_terms.kind} days={seller_terms.return_days} />
+      <Kind kind={seller_terms.kind} days={seller_terms.return_days} />
       <BusinessFacts business={data?.business} />
     </div>
   );
