@@ -8,7 +8,7 @@ export default function Ranking() {
   const { ranking: t, browse } = useTexts();
   return (
     <Page title={browse.howRanked} width="narrow">
-      <div className="case explanation">
+      <div className="case-file explanation">
         <p>{t.intro}</p>
         <h2>{browse.sortings.relevance}</h2>
         <p>{t.matchIntro}</p>

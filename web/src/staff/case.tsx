@@ -24,7 +24,7 @@ export default function OwnCase() {
     <Page title={t.caseTitle} width="narrow" above={<BackLink to="/cases" name={t.title} />}>
       <Load query={query}>
         {(shown) => (
-          <div className="case">
+          <div className="case-file">
             <CaseFacts shown={shown} />
             {shown.appeal_until && Date.parse(shown.appeal_until) > serverNow() && (
               <Form draft={`appeal ${id}`} submit={t.sendAppeal} onSubmit={appeal}>

@@ -18,7 +18,7 @@ export function CaseFile({ shown }: { shown: Case }) {
   const t = useToolTexts().moderation;
   const { id, author, target, evidence } = shown;
   return (
-    <div className="case">
+    <div className="case-file">
       <div>
         <h2 className="case-author">
           <Link to={`/staff/people/${author.id}`}>{author.display_name || author.id}</Link>

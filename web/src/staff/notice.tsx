@@ -23,7 +23,7 @@ export default function OwnNotice() {
     <Page title={t.title} width="narrow">
       <Load query={query}>
         {({ outcome, is_mailed, email, kind, link, reason, explanation, received_at }) => (
-          <div className="case">
+          <div className="case-file">
             <div className="summary" role="status">
               <h2>{outcome ? t.outcomes[outcome] : t.received}</h2>
               {!outcome && <p>{is_mailed && email ? t.mailed({ email }) : t.keepLink}</p>}

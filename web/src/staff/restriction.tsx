@@ -38,7 +38,7 @@ export default function OwnRestriction() {
     <Page title={query.data ? t.measures[query.data.statement.measure] : t.title} width="narrow">
       <Load query={query}>
         {(shown) => (
-          <div className="case">
+          <div className="case-file">
             <p role="status">
               {t.title} · <strong>{textOf(t.statuses, shown.status)}</strong>
             </p>

@@ -39,7 +39,7 @@ export default function StaffAppeal() {
       <Load query={query}>
         {(shown) => (
           <div className="two-columns">
-            <div className="case">
+            <div className="case-file">
               <p role="status">
                 <Link to={`/staff/people/${shown.person.id}`}>{shown.person.display_name || shown.person.id}</Link> ·{' '}
                 <strong>{textOf(restrictions.statuses, shown.status)}</strong>

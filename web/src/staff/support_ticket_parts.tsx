@@ -59,7 +59,7 @@ export function TicketThread({ ticket, isStaff, secret, pageLink }: ThreadProps)
     await reload('tickets');
   }
   return (
-    <div className="case">
+    <div className="case-file">
       <p className="quiet">
         {isStaff && visitor ? (
           t.visitorNote
