@@ -1,12 +1,14 @@
 """The demo shows what an owner can make of a market."""
 
+import datetime
 import subprocess
 import sys
 
 import pytest
 from harness.client import Client
+from harness.journal import check_journal
 from harness.market import change_market, setup_link
-from harness.node import ROOT, Node
+from harness.node import ROOT, Node, binary, clean_environment, free_port
 from harness.story import euros
 from harness.waiting import TIMEOUT_FACTOR, wait_until
 
@@ -54,3 +56,28 @@ def test_the_demo_keeps_settings_that_were_saved_before(new_node):
     saved = change_market(new_node, name="Attic")
     run_demo(new_node)
     assert Client(new_node.http).get("/v1/market").expect(200) == saved
+
+
+def test_the_demo_has_90_days_of_trade_whose_journal_hledger_reads(tmp_path):
+    http, admin = (f"127.0.0.1:{free_port()}" for _ in range(2))
+    command = [sys.executable, ROOT / "deploy/demo.py", binary(), "--data-dir", tmp_path / "data",
+               "--http", http, "--admin", admin, "--links.port=0",
+               "--auth.argon2_memory_bytes=8192", "--auth.argon2_passes=1"]
+    log = tmp_path / "log"
+    with open(log, "wb") as file:
+        demo = subprocess.Popen(command, env=clean_environment(), stdout=file, stderr=file)
+    try:
+        wait_until(lambda: demo.poll() is not None or "The shop is full" in log.read_text(),
+                   "the demo has filled the shop", 180, show=log.read_text)
+        assert demo.poll() is None, log.read_text()
+        login = {"email": "admin@demo.example", "password": "a bicycle for two"}
+        ada = Client(http, Client(http).post("/v1/auth/login", login).expect(200)["access_token"])
+        balances = check_journal(ada, admin)
+        assert balances["EUR", "revenues:commission"] < 0
+        assert balances["EUR", "expenses:provider_fees"] > 0
+        days = {one["placed_at"][:10] for one in ada.get_all("/v1/admin/lists/orders")}
+        assert len(days) > 75
+        assert min(days) <= str(datetime.date.today() - datetime.timedelta(days=87))
+    finally:
+        demo.terminate()
+        demo.wait(60)
