@@ -79,6 +79,11 @@ handler_result list_cases(request_context& context) {
       moderation_case::assignment row{};
       return unpack(value, row) && !moderation_case::check_claim(row, by, now);
     };
+  if (const auto author = context.query_parameters.text_value("author_id"))
+    cases.matches_entity = [id = std::string{*author}](const json_document& reply) {
+      const auto& one = dynamic_cast<const typed_document<moderation_case::view>&>(reply).value;
+      return to_text(one.author.id) == id;
+    };
   return respond_with_entity_list(context, std::move(cases), moderation_case::read{context.user()});
 }
 
@@ -222,7 +227,9 @@ api_resource moderation_case_routes() {
                                .description =
                                    "`available` lists the open cases that you can claim.",
                                .choices = "open|available|decided",
-                               .default_value = "open"}},
+                               .default_value = "open"},
+                              {.name = "author_id",
+                               .description = "Only the cases about this person's content."}},
                .handler = list_cases}),
           {.at = {post, "/v1/admin/cases"},
            .summary = "Opens the case of any public content, and reserves it for you.",

@@ -4,6 +4,7 @@ import pytest
 from harness.market import change_market
 from harness.node import Node
 from harness.visitors import link_in, mail_of_type
+from harness.waiting import wait_until
 from market.owner_steps import assert_accessible
 from playwright.sync_api import expect
 from shop.shop_steps import PHONE, button, field, fill, heading, link, sign_in
@@ -91,8 +92,15 @@ def test_a_visitors_notice_ends_in_a_removal_with_reasons_and_an_appeal(market, 
 def test_a_banned_seller_appeals_and_reaches_support(market, browse):
     eve, staff = market.seller("Eve"), market.staff("administrator")
     listing = eve.sell()
+    for reported in listing, market.seller().sell(title="Another seller's lamp"):
+        report = {"target_id": reported["id"], "reason": "fraud"}
+        market.person().api.post("/v1/reports", report).expect(204)
+    wait_until(lambda: len(staff.api.get_all("/v1/admin/cases")) >= 2, "both cases are open")
     desk = browse(staff)
     desk.goto(f"/staff/people/{eve.id}")
+    expect(desk.get_by_role("region", name="Open reports").get_by_role("link")).to_contain_text(
+        [listing["title"]])
+    expect(desk.get_by_text("Another seller's lamp")).to_have_count(0)
     desk.get_by_role("button", name="Reason").click()
     desk.get_by_role("option", name="Fraud").click()
     field(desk, "Facts and reasons").fill("Three parcels were empty.")

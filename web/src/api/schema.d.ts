@@ -8884,6 +8884,7 @@ export interface operations {
         parameters: {
             query?: {
                 status?: "open" | "available" | "decided";
+                author_id?: string;
                 limit?: number;
                 cursor?: string;
             };

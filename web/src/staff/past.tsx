@@ -1,9 +1,10 @@
-/** The objections that moderators have had to a person's content and account. */
+/** The open and the decided objections to a person's content and account. */
 import './case.css';
 
 import { Link } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
+import type { Case } from '../api/types';
 import { formatDate } from '../texts/format';
 import { textOf } from '../texts/language';
 import { useToolTexts } from '../texts/tool_texts';
@@ -14,7 +15,7 @@ import { RestrictionSummary } from './restriction_parts';
 
 /** `except` is the case or the restriction that the page shows already. */
 export function PersonsPast({ id, except }: { id: string; except?: string }) {
-  const { caseDesk: t, moderation } = useToolTexts();
+  const t = useToolTexts().caseDesk;
   const cases = usePages(['past', 'cases', id], (cursor) =>
     bodyOf(api.GET('/v1/admin/users/{id}/cases', { params: { path: { id }, query: { cursor } } })),
   );
@@ -39,21 +40,8 @@ export function PersonsPast({ id, except }: { id: string; except?: string }) {
                   </Link>
                 </li>
               ))}
-              {objected.map(({ id: caseId, ruling, evidence, target, status, changed_at }) => (
-                <li key={caseId}>
-                  <Link className="row" to={`/staff/cases/${caseId}`}>
-                    <span className="case-row">
-                      <strong>
-                        {ruling && moderation.decisions[ruling.decision]}:{' '}
-                        {evidence.text.split('\n')[0] || moderation.kinds[target.kind]}
-                      </strong>
-                      <span className="quiet">
-                        {ruling?.policy_ref && `${moderation.policies[ruling.policy_ref]} · `}
-                        {textOf(moderation.statuses, status)} · {formatDate(changed_at)}
-                      </span>
-                    </span>
-                  </Link>
-                </li>
+              {objected.map((one) => (
+                <CaseRow key={one.id} {...one} />
               ))}
             </ul>
           );
@@ -62,5 +50,45 @@ export function PersonsPast({ id, except }: { id: string; except?: string }) {
       <More query={cases} />
       <More query={restrictions} />
     </section>
+  );
+}
+
+/** The reports about a person's content that no moderator has decided yet. */
+export function OpenReports({ id }: { id: string }) {
+  const t = useToolTexts().caseDesk;
+  const cases = usePages(['case queue', 'of', id], (cursor) =>
+    bodyOf(api.GET('/v1/admin/cases', { params: { query: { author_id: id, cursor } } })),
+  );
+  if (!cases.data?.length && !cases.hasNextPage) return null;
+  return (
+    <section aria-labelledby="open-reports">
+      <h2 id="open-reports">{t.openReports}</h2>
+      <ul className="rows">
+        {cases.data?.map((one) => (
+          <CaseRow key={one.id} {...one} />
+        ))}
+      </ul>
+      <More query={cases} />
+    </section>
+  );
+}
+
+function CaseRow({ id, ruling, evidence, target, status, changed_at }: Case) {
+  const t = useToolTexts().moderation;
+  return (
+    <li>
+      <Link className="row" to={`/staff/cases/${id}`}>
+        <span className="case-row">
+          <strong>
+            {ruling && `${t.decisions[ruling.decision]}: `}
+            {evidence.text.split('\n')[0] || t.kinds[target.kind]}
+          </strong>
+          <span className="quiet">
+            {ruling?.policy_ref && `${t.policies[ruling.policy_ref]} · `}
+            {textOf(t.statuses, status)} · {formatDate(changed_at)}
+          </span>
+        </span>
+      </Link>
+    </li>
   );
 }

@@ -16,7 +16,7 @@ import { Form } from '../ui/forms/form';
 import { notify } from '../ui/notices';
 import { BackLink, Load } from '../ui/page';
 import { StaffPage, staffRoles, useHasRole } from '../ui/staff';
-import { PersonsPast } from './past';
+import { OpenReports, PersonsPast } from './past';
 import { Standing } from './standing';
 
 type Account = components['schemas']['user_view'];
@@ -43,6 +43,7 @@ export default function StaffPerson() {
             <Summary {...account} />
             <div>
               <PersonTrade id={id} isSeller={account.capabilities.includes('seller')} />
+              {hasRole('moderator') && <OpenReports id={id} />}
               {hasRole('moderator') && <PersonsPast id={id} />}
             </div>
             <div className="access">
