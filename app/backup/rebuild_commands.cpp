@@ -109,17 +109,18 @@ int run_go_live(const options& set, const std::vector<std::string>& others,
                           .restore = restore,
                           .import_rows = [&](state_store& state) {
                             auto imported = import_market(**market, false, state, ports.signals);
-                            if (imported) undo_traces_of_trade(state, map, ports.entropy);
+                            if (imported)
+                              undo_traces_of_trade(state, map, {source.chat_slots}, ports.entropy);
                             return imported;
                           }};
   const auto old_files = replace_cluster(seed, "go-live", set, ports.entropy);
   if (!old_files) return print_error(old_files.problem().detail, exit_refused);
-  return print(
-      "the market now pays through " + wanted.text() +
-      "\nSettings, people, listings and conversations are kept. Carts, offers, coupons, "
-      "orders, reviews, campaigns, earnings and payout accounts are removed, and sold items "
-      "are in stock again.\n" +
-      describe_replacement(*old_files));
+  return print("the market now pays through " + wanted.text() +
+               "\nSettings, people, listings and conversations are kept. Carts, offers, coupons, "
+               "orders, reviews, campaigns, earnings, invoices, tax data and payout accounts are "
+               "removed, and sold items "
+               "are in stock again.\n" +
+               describe_replacement(*old_files));
 }
 
 }  // namespace resalehub

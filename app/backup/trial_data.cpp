@@ -5,6 +5,8 @@
 #include "actors/accounts/user.hpp"
 #include "actors/catalog/listing.hpp"
 #include "actors/entity_kinds.hpp"
+#include "actors/market/invoice_settings.hpp"
+#include "actors/market/market.hpp"
 #include "actors/ports/sandbox_payout.hpp"
 #include "actors/runtime/stored_entity.hpp"
 #include "cluster/raft/raft_group.hpp"
@@ -22,7 +24,7 @@ bool is_trade_kind(kind_prefix prefix) {
       "checkout",       "coupon",  "coupon_counter", "dispute",        "earning",
       "offer",          "order",   "payment",        "payout",         "payout_account",
       "provider_event", "review",  "sandbox_bank",   "sandbox_charge", "sandbox_carrier",
-      "shipment",       "books"};
+      "shipment",       "books",   "billing",        "invoice_series", "tax_record"};
   const auto* kind = find_entity_kind(prefix);
   return kind != nullptr && names.contains(kind->name);
 }
@@ -60,13 +62,19 @@ bool is_trade_index_row(std::string_view key) {
                                                 "provider_accounts",
                                                 "sandbox_parcels",
                                                 "sandbox_statement",
-                                                "statement"};
+                                                "statement",
+                                                "charges",
+                                                "invoices",
+                                                "tax_sellers"};
+  // The totals and lists of what is kept are filled in again, as after an upgrade.
+  static const std::set<std::string_view> derived{"figures", "figures_open", "figures_filled",
+                                                  "list"};
   const auto rest = key.substr(sizeof(keys::partition_number));
   const auto index = rest.substr(0, rest.find('\0'));
   const auto name = index.substr(0, index.find('/'));
   if (name == "holders") return names_trade_entity(keys::key_after_index_name(key));
   if (name == "evidence") return names_trade_entity(index.substr(name.size() + 1));
-  return names.contains(name);
+  return names.contains(name) || derived.contains(name);
 }
 
 /// Collects the ids of payments and of the sandbox's entities.
@@ -114,6 +122,13 @@ class trade_undoer {
                             count_review{.side = side, .stars = stars, .change = -count});
   }
 
+  /// The new billing needs the settings that the removed one had.
+  void repeat_settings(const market::market_id& sender, const market::state& s) {
+    if (s.duties && s.duties->invoices.on)
+      send<std::variant<billing::follow_settings>>(
+          sender, billing::follow_settings{s.version_for_clients, s.duties->invoices});
+  }
+
   std::vector<std::pair<entity_id, queued_send>> deliveries;
 
  private:
@@ -158,8 +173,19 @@ bool is_trade_row(family column_family, std::string_view key, std::string_view v
       (keys::is_timer(key) ? keys::parse_timer(key).entity : keys::parse_outbox(key).entity).kind);
 }
 
-void undo_traces_of_trade(state_store& state, const partition_map& map, entropy_port& entropy) {
+void undo_traces_of_trade(state_store& state, const partition_map& map, market_parts parts,
+                          entropy_port& entropy) {
   write_list rows;
+  const auto partition_of = [&](const entity_id& id) {
+    const auto owner = std::ranges::find_if(
+        map.ranges, [&](const slot_range& slots) { return slots.contains(id.slot); });
+    return static_cast<keys::partition_number>(owner - map.ranges.begin());
+  };
+  const auto queue = [&](const trade_undoer& undoer) {
+    for (const auto& [sender, delivery] : undoer.deliveries)
+      rows.put(family::queue, keys::outbox_key(partition_of(sender), sender, entropy.next()),
+               encoded(queued_effect{delivery}));
+  };
   // Listings and accounts have a retention rule, so each has a record.
   state.scan({family::records, "", ""}, [&](std::string_view key, std::string_view) {
     const auto partition = keys::partition_of_key(key);
@@ -168,16 +194,14 @@ void undo_traces_of_trade(state_store& state, const partition_map& map, entropy_
     if (listing_id::has_same_kind(id))
       undoer.undo(load_state<listing::state>(state, partition, id));
     if (user_id::has_same_kind(id)) undoer.undo(load_state<user::state>(state, partition, id));
-    for (const auto& [sender, delivery] : undoer.deliveries) {
-      const auto owner = std::ranges::find_if(
-          map.ranges, [&](const slot_range& slots) { return slots.contains(sender.slot); });
-      rows.put(family::queue,
-               keys::outbox_key(static_cast<keys::partition_number>(owner - map.ranges.begin()),
-                                sender, entropy.next()),
-               encoded(queued_effect{delivery}));
-    }
+    queue(undoer);
     return true;
   });
+  const auto settings = market::derive_id(parts);
+  trade_undoer of_billing{billing::derive_id(parts)};
+  of_billing.repeat_settings(settings,
+                             load_state<market::state>(state, partition_of(settings), settings));
+  queue(of_billing);
   state.import_rows(rows.bytes());
 }
 

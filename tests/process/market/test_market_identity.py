@@ -10,6 +10,8 @@ from harness import books
 from harness.backups import SECRET, Backups
 from harness.client import Client
 from harness.fake_stripe import FakeStripe
+from harness.invoices import INVOICES
+from harness.market import change_market
 from harness.node import Node, run_program
 from harness.operating import member_options, run_with_options, wait_until_replicated
 from harness.payouts import balance, earn, onboard
@@ -116,6 +118,8 @@ def test_going_live_keeps_people_and_listings_and_no_money(live, start_node, str
     node = start_node(SMALL)
     market = Market(node.http, node.admin)
     seller, buyer = market.seller(), market.person()
+    owner = market.staff("administrator")
+    change_market(node, duties={"invoices": INVOICES})
     onboard(seller)
     sold, reserved = seller.sell(), seller.sell()
     order = seller.ship(buyer.buy(sold))
@@ -141,6 +145,11 @@ def test_going_live_keeps_people_and_listings_and_no_money(live, start_node, str
     assert books.verify(node.admin)["transactions_checked"] == 0
     assert market.operator().get("/admin/books").expect(200)["compared_at"] is None
     assert market.operator().get_all("/admin/books/statement") == []
+    wait_until(lambda: owner.api.get("/v1/admin/invoices/months").expect(200)["is_on"],
+               "the new billing has the settings")
+    wait_until(lambda: len(owner.api.get_all("/v1/admin/lists/listings")) == 3,
+               "the lists are filled in again")
+    assert owner.api.get_all("/v1/admin/lists/orders") == []
     assert market_id(node) == identity
     assert balance(seller) == (0, 0, 0) and buyer.orders() == seller.orders("seller") == []
     assert seller.api.get(f"/v1/users/{seller.id}").expect(200)["rating"] is None
