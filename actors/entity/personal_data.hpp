@@ -12,7 +12,7 @@
 ///   // Optional: true while the first owner's account must not be deleted.
 ///   bool has_open_money(const state&);
 ///   // Optional, for an entity in its owner's slot: the law requires all its data until this time.
-///   // The deletion erases it then. See `deletion::repeat_erasure` for a time that becomes earlier.
+///   // The deletion erases it then. If it becomes earlier, see `deletion::repeat_erasure`.
 ///   instant kept_until(const state&);
 ///
 /// An entity whose id has the slot and the ULID of an account need not store its owner: it returns

@@ -95,7 +95,7 @@ api_resource approval_routes() {
                .handler = with_body<request_approval<false>>,
                .responses = {json_response_spec<approval::view>(201)}},
               for_administrator_alone(
-                  {.at = {post, "/v1/admin/approvals/alone"},
+                  {.at = {post, "/v1/admin/solo-approvals"},
                    .summary = "Requests an operation and approves it, without a second person.",
                    .key = idempotency_key_rule::required,
                    .handler = with_body<request_approval<true>>,

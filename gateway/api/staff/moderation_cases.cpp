@@ -196,7 +196,7 @@ api_resource moderation_case_routes() {
         "target_id": "lst_VF413HFM8DKN4HV8VW6KXXS31Z5N3", "item": 0, "status": "queued",
         "link": "/listings/lst_VF413HFM8DKN4HV8VW6KXXS31Z5N3", "display_name": "Mara",
         "text": "This replica is licensed.", "reasons": ["Counterfeits"],
-        "reference": "Terms, section 4"
+        "reference": "Terms, section 4", "category": "clothing.bags"
       })",
       .routes = {
           {.at = {post, "/v1/reports"},

@@ -197,7 +197,7 @@ def test_every_keyed_operation_declares_its_idempotency_key(document):
                      "/v1/orders/{id}/withdraw",
                      "/v1/refunds", "/v1/uploads", "/v1/orders/{id}/disputes",
                      "/v1/api-keys", "/v1/api-keys/{id}/rotate", "/v1/admin/approvals",
-                     "/v1/admin/approvals/alone", "/v1/admin/disputes/{id}/questions",
+                     "/v1/admin/solo-approvals", "/v1/admin/disputes/{id}/questions",
                      "/v1/admin/rules", "/v1/admin/cases/{id}/decide", "/v1/support-tickets",
                      "/v1/notices", "/v1/visitor/tickets", "/v1/visitor/tickets/{id}/messages",
                      "/v1/admin/restrictions/{id}/decide",

@@ -6,6 +6,7 @@ import sys
 
 import pytest
 from harness.client import Client
+from harness.document import admin_addresses
 from harness.journal import check_journal
 from harness.market import change_market, setup_link
 from harness.node import ROOT, Node, binary, clean_environment, free_port
@@ -63,6 +64,8 @@ def test_the_demo_has_90_days_of_trade_whose_journal_hledger_reads(tmp_path):
     command = [sys.executable, ROOT / "deploy/demo.py", binary(), "--data-dir", tmp_path / "data",
                "--http", http, "--admin", admin, "--links.port=0",
                "--auth.argon2_memory_bytes=8192", "--auth.argon2_passes=1"]
+    admin_addresses.add(admin)
+    admin_addresses.discard(http)
     log = tmp_path / "log"
     with open(log, "wb") as file:
         demo = subprocess.Popen(command, env=clean_environment(), stdout=file, stderr=file)

@@ -86,7 +86,7 @@ def test_an_administrator_needs_a_second_person_if_an_operator_does(market, sell
     [order] = buyer.buy(seller.sell())["order_ids"]
     body = {"operation": "cancel_order", "subject_id": order, "reason": "Agreed"}
     assert owner.get("/v1/admin/approval-rules").json == {"may_act_alone": False}
-    owner.post_with_key("/v1/admin/approvals/alone", body).expect_problem(403, "forbidden")
+    owner.post_with_key("/v1/admin/solo-approvals", body).expect_problem(403, "forbidden")
     made = owner.post_with_key("/v1/admin/approvals", body).expect(201)
     owner.post(f"/v1/admin/approvals/{made['id']}/approve-alone").expect_problem(403, "forbidden")
 

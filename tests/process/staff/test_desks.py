@@ -54,7 +54,7 @@ def test_a_dispute_is_escalated_questioned_and_decided(market, seller, buyer):
     }
     assert not support.api.get("/v1/admin/approval-rules").json["may_act_alone"]
     assert owner.api.get("/v1/admin/approval-rules").json["may_act_alone"]
-    owner.api.post_with_key("/v1/admin/approvals/alone", decision).expect(201)
+    owner.api.post_with_key("/v1/admin/solo-approvals", decision).expect(201)
     wait_for(lambda: buyer.api.get(own).json["status"], "closed")
     assert buyer.api.get(own).json["resolution"]["note"] == "Paper is not enough."
     wait_for(

@@ -9,7 +9,7 @@ from harness.story import euros
 
 # The first row that matches "METHOD path", without /v1/admin/, names the role. `staff` is any role.
 ROLES = [
-    (r"POST approvals/(alone|{id}/approve-alone)", "administrator"),
+    (r"POST (solo-approvals|approvals/{id}/approve-alone)", "administrator"),
     (r"\w+ (approvals|approval-rules|disputes|orders|shipments|support-tickets)\b.*", "support"),
     (r"GET (payments|debts)|POST users/{id}/login-as", "support"),
     (r"\w+ (cases|rules)\b.*|POST users/{id}/(suspend|ban|reinstate)", "moderator"),

@@ -105,7 +105,7 @@ function RequestForm({ subject, operation, action, onClose }: RequestFormProps) 
   async function send(values: Record<string, string>, isAlone: boolean) {
     const reason = values.reason?.trim() || action.name;
     const body = { operation, subject_id: subject, reason, ...(await action.read?.(values)) };
-    const path = isAlone ? '/v1/admin/approvals/alone' : '/v1/admin/approvals';
+    const path = isAlone ? '/v1/admin/solo-approvals' : '/v1/admin/approvals';
     const request = await bodyOf(api.POST(path, { params: { header: keyed }, body }));
     await showOutcome(request);
     // The list may lack a request for a second.
