@@ -83,11 +83,16 @@ constexpr auto table = make_state_machine<phase>({
     {phase::issuing, action<month_closed>, role::system, phase::idle},
 });
 
+/// After a jump of the clocks, the month's last transactions may be only a moment old. So a closing
+/// also waits this long after the billing has noticed the month's end.
+constexpr milliseconds catch_up_delay = std::chrono::seconds{3};
+
 /// A decision, and the state after its events.
 struct step {
   state s;
   const context& ctx;
   decision<event> made = {};
+  bool has_noticed_end = false;
 
   void add(const event& e) {
     billing::apply(s, e);
@@ -117,14 +122,15 @@ std::optional<std::string> next_month_to_close(const state& s) {
 
 void add_ended_months(step& d) {
   const auto month = month_of(d.ctx.now);
-  if (d.s.is_on && d.s.open_month < month)
-    d.add(months_added{.from = d.s.open_month, .until = month});
+  d.has_noticed_end = d.s.is_on && d.s.open_month < month;
+  if (d.has_noticed_end) d.add(months_added{.from = d.s.open_month, .until = month});
 }
 
 void schedule_closing(step& d) {
   const auto month = next_month_to_close(d.s);
   if (!month || d.s.phase != phase::idle) return;
-  const auto due = std::max(accounting::end_of(*month) + closing_delay, d.ctx.now);
+  const auto due = std::max(accounting::end_of(*month) + closing_delay,
+                            d.has_noticed_end ? d.ctx.now + catch_up_delay : d.ctx.now);
   d.made.effects.emplace_back(set_timer_at<command>("next", due, proceed{}));
 }
 
@@ -256,7 +262,7 @@ result<decision<event>> handle(const state& s, const proceed&, const context& ct
   const auto month = next_month_to_close(d.s);
   if (s.phase != phase::idle) {
     continue_closing(d);
-  } else if (month && accounting::end_of(*month) + closing_delay <= ctx.now) {
+  } else if (month && !d.has_noticed_end && accounting::end_of(*month) + closing_delay <= ctx.now) {
     d.add(closing_started{*month});
     continue_closing(d);
   } else {

@@ -57,11 +57,17 @@ class invoicing_market {
     carry_out({}, effects);
   }
   void go_to(const std::string& month, milliseconds after = billing::closing_delay) {
-    now = start_of(month) + after;
+    if (jump_to(start_of(month) + after)) jump_to(now + std::chrono::seconds{3});
+  }
+  /// Returns true if the timer has fired.
+  bool jump_to(instant at) {
+    now = at;
+    const bool is_due = timer_ && timer_->at <= now;
     while (timer_ && timer_->at <= now) {
       timer_.reset();
       REQUIRE(run(the_billing, the_billing, billing::proceed{}));
     }
+    return is_due;
   }
 
   template <class Command>
@@ -242,6 +248,16 @@ TEST_CASE("a change of the fees is found although postage takes the place of the
                      {.postage = 400, .postage_debt = 400}) == -100);
   CHECK(fees_between({.paid = 500, .commission = 100, .postage_held = 400},
                      {.paid = 500, .commission = 101, .postage_held = 399}) == 1);
+}
+
+TEST_CASE("after a jump of the clock, a closing waits for the replicas") {
+  invoicing_market market;
+  market.set_rate(1900);
+  market.sell(1190);
+  market.jump_to(start_of("2026-02") + std::chrono::days{10});
+  CHECK(market.documents_of(invoiced_seller).empty());
+  market.jump_to(market.now + std::chrono::seconds{3});
+  CHECK(market.documents_of(invoiced_seller).size() == 1);
 }
 
 TEST_CASE("a month's fees are invoiced after its end, and later refunds get credit notes") {

@@ -48,6 +48,7 @@ class InvoicedMarket:
         self.go_to("2026-02-02T10:00Z")
         self.refund(self.seller, self.refunded)
         self.buyer.buy(self.seller.sell(price=euros(5000)))
+        self.months(closed=1)
 
     def refund(self, seller, order, **what):
         seller.api.post_with_key("/v1/refunds", {"order_id": order} | what).expect(201)
