@@ -483,7 +483,7 @@ def find_new_playground(program: str, options: list[str]) -> pathlib.Path | None
 
 def stock_in_the_past(program: str, options: list[str], data: pathlib.Path) -> None:
     """Runs a node of its own for that. If it cannot finish, `data` is empty again."""
-    print(f"Trading for {demo_history.DAYS} days; this takes half a minute.", flush=True)
+    print(f"Trading for {demo_history.DAYS} days; this takes about a minute.", flush=True)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     with ShiftedClock(demo_history.first_day()) as clock, tempfile.TemporaryFile("w+") as log:
         process = None
