@@ -107,6 +107,7 @@ class split_workload final : public client_workload {
   }
 
   /// A fault can make a list outdated, so it needs only the listings from before the faults.
+  /// Another node may show a listing up to a second later than the first one.
   void list_everywhere() {
     const bool is_search = random_.chance(500'000);
     scan request;
@@ -117,7 +118,10 @@ class split_workload final : public client_workload {
       request.index = search::documents_index;
       request.limit = all_rows;
     }
-    list(request, [this, is_search, required = listed_before_faults_](const client_rows& rows) {
+    std::set<std::uint32_t> required;
+    for (const auto& [client, at] : listed_before_faults_)
+      if (at + second_ns <= cluster_.time().now()) required.insert(client);
+    list(request, [this, is_search, required](const client_rows& rows) {
       if (!rows || !*rows) return;
       std::multiset<listing_id> found;
       if (is_search) {
@@ -131,7 +135,7 @@ class split_workload final : public client_workload {
         if (times > 1 || times < required.count(client))
           report_violation("splits", "a list has a listing " + std::to_string(times) + " times");
         if (times == 1 && cluster_.time().now() < faults_start_)
-          listed_before_faults_.insert(client);
+          listed_before_faults_.try_emplace(client, cluster_.time().now());
       }
     });
   }
@@ -193,8 +197,8 @@ class split_workload final : public client_workload {
   const virtual_ns faults_start_, faults_end_;
   std::size_t used_partitions_ = cluster_.options().partitions;  ///< those that have slots
   bool has_split_ = false, has_merged_ = false, has_operator_finished_ = false;
-  std::vector<std::uint64_t> versions_;  ///< of each client's listing
-  std::set<std::uint32_t> listed_before_faults_;
+  std::vector<std::uint64_t> versions_;                       ///< of each client's listing
+  std::map<std::uint32_t, virtual_ns> listed_before_faults_;  ///< when a list first had each
 };
 
 }  // namespace
