@@ -232,7 +232,7 @@ constexpr auto tax_record_events = make_event_types<event_data>({
      "A seller is near a threshold of the yearly report, and has no tax data."},
     {"tax_record.reminded", "The seller's tax data is still missing."},
     {"tax_record.payouts_held", "The payouts of a seller wait for their tax data."},
-    {"tax_record.payouts_released", "The payouts no longer wait for the tax data."},
+    {"tax_record.payouts_released", "The hold on a seller's payouts for tax data has ended."},
 });
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {

@@ -17,7 +17,7 @@ BOOST_DEFINE_ENUM_CLASS(seller_kind, private_, business)
 struct seller_terms {
   seller_kind kind = seller_kind::private_;
   std::uint32_t declaration = 0;  ///< see `user::declarations_index`
-  std::int64_t return_days = 0;   ///< as the buyer is told
+  std::int64_t return_days = 0;   ///< the return period that the shop shows to the buyer
   milliseconds return_ms = {};    ///< from the receipt
 };
 RESALEHUB_DESCRIBE(seller_terms, kind, declaration, return_days, return_ms)

@@ -1,5 +1,5 @@
 #pragma once
-/// What an order and a listing add to the figures of the overview (actors/entity/figures.hpp). The
+/// Computes the overview's figures (actors/entity/figures.hpp) of an order and of a listing. The
 /// rows of the staff's lists use the same functions, so a list adds up to its figure. Pure
 /// functions, any thread.
 

@@ -9,7 +9,7 @@
 
 namespace resalehub {
 
-/// What an entity adds to the totals and to the indexes that are filled in, at one of its versions.
+/// The figures of one version of an entity, and its rows in the indexes that are filled in.
 /// For a decision, it is the difference to the version before.
 struct entity_contribution {
   entity_id entity;

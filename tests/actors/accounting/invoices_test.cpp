@@ -207,7 +207,7 @@ TEST_CASE("months follow the calendar") {
     CHECK_FALSE(is_month(text));
 }
 
-TEST_CASE("the fees and the coupon of a sale are told apart whichever entries are 0") {
+TEST_CASE("change_of_sale separates fees from coupons, also if some entries are 0") {
   for (const std::int64_t paid : {0, 800})
     for (const std::int64_t coupon : {0, 200})
       for (const auto commission : {std::int64_t{0}, (paid + coupon) / 10, paid + coupon}) {

@@ -1,4 +1,4 @@
-/** What several pages need of a seller's tax record. */
+/** The parts of a seller's tax record that several pages share. */
 import './tax.css';
 
 import { useQuery } from '@tanstack/react-query';

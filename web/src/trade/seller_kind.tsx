@@ -1,4 +1,4 @@
-/** Who sells: a private person or a business. gateway/pages/seller_parts.cpp writes the same markup. */
+/** Shows whether a seller is private or a business. gateway/pages/seller_parts.cpp writes the same markup. */
 import './bundle_link.css';
 import './seller_kind.css';
 

@@ -29,7 +29,7 @@ export function Decision({ dispute }: { dispute: Dispute }) {
     ),
     read: async (values) => {
       const remedy = remedyIn(values, dispute);
-      // Nobody decides without having seen the latest message.
+      // Refuses the decision if the dispute has changed since the page showed it.
       const latest = await queryClient.fetchQuery({ ...staffDisputeQuery(id), staleTime: 0 });
       if (latest.version !== dispute.version) throw new Problem(409, 'invalid_transition');
       return { ...remedy, note: values.note, final: !!values.final };
