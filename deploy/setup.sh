@@ -14,13 +14,15 @@ if [ "$SYSTEM" = "debian 12" ]; then
   BOOST_PACKAGE=libboost1.81-dev
   CARGO_PACKAGES="cargo-web rustc-web"
   CLIPPY_PACKAGE=rust-web-clippy
-  CLANG_TIDY=clang-tidy-16
+  FUZZ_CLANG_VERSION=16
 else
   BOOST_PACKAGE=libboost-dev
   CARGO_PACKAGES="cargo rustc"
   CLIPPY_PACKAGE=rust-clippy
-  CLANG_TIDY=clang-tidy-19
+  FUZZ_CLANG_VERSION=19
 fi
+# Earlier versions also walk through the system's headers, and take twice as long.
+CLANG_TIDY=clang-tidy-22
 
 DEBIAN_PACKAGES="
   ca-certificates g++ cmake ninja-build ccache mold

@@ -149,7 +149,7 @@ struct call_handler {
 
   /// Returns the reason for which an enabled account cannot make this movement now, if any.
   std::optional<std::string> obstacle_to(const movement& made) const {
-    const std::string lacks_funds{payout_port::lacks_funds_code};
+    std::string lacks_funds{payout_port::lacks_funds_code};
     if (s.behaviour == behaviour::lacks_funds) return lacks_funds;
     if (made.kind != movement_kind::payout) return std::nullopt;
     for (const auto& one : s.movements) {

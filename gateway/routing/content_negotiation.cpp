@@ -69,8 +69,8 @@ acceptance acceptance_of(const http_request& request, std::string_view type) {
 }  // namespace
 
 std::optional<problem> check_content_type(const http_request& request) {
-  const problem refused{code::unsupported_media,
-                        "Send the body as JSON in UTF-8, with Content-Type: application/json."};
+  problem refused{code::unsupported_media,
+                  "Send the body as JSON in UTF-8, with Content-Type: application/json."};
   const auto type = request.field("content-type");
   if (!type) return refused;
   auto rest = *type;

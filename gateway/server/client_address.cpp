@@ -44,7 +44,7 @@ std::optional<ip::address> read_address(std::string_view text) {
   if (text.starts_with('[')) text = text.substr(1, text.find(']') - 1);
   else if (std::count(text.begin(), text.end(), ':') == 1) text = text.substr(0, text.find(':'));
   boost::system::error_code error;
-  const auto address = ip::make_address(std::string{text}, error);
+  auto address = ip::make_address(std::string{text}, error);
   if (error) return std::nullopt;
   if (address.is_v6() && address.to_v6().is_v4_mapped())
     return ip::make_address_v4(ip::v4_mapped, address.to_v6());

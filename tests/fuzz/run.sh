@@ -24,7 +24,7 @@ while [ $# -gt 0 ]; do
 done
 
 build_fuzzers() {
-  local version=${CLANG_TIDY##*-} cargo_packages options=()
+  local version=$FUZZ_CLANG_VERSION cargo_packages options=()
   mkdir -p $folder
   # llvm-N has the program that puts source lines into a sanitizer's report.
   install_missing "clang-$version" "libclang-rt-$version-dev" "llvm-$version" g++ cmake ninja-build \
