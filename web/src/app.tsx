@@ -27,10 +27,12 @@ const memberPage = (load: LoadPage) => page(load, memberPages);
 /** A page that reads `useToolTexts`. Few people open these. */
 const toolPage = (load: LoadPage) => page(load, undefined, 'tools');
 
-setTimeout(() => {
-  void addTextFiles('further').catch(() => undefined);
-  for (const load of [...publicPages, ...(hasSession() ? memberPages : [])]) void load().catch(() => undefined);
-}, 5000);
+/** One page at a time: over HTTP/1.1, a person's own requests would wait behind the files of all pages. */
+async function loadInBackground(): Promise<void> {
+  await addTextFiles('further');
+  for (const load of [...publicPages, ...(hasSession() ? memberPages : [])]) await load();
+}
+setTimeout(() => void loadInBackground().catch(() => undefined), 5000);
 
 /** The server answers 404 to every other address: the build takes the paths from here (server_manifest.ts). */
 export const router = createBrowserRouter([

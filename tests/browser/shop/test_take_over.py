@@ -153,11 +153,33 @@ def test_the_server_knows_the_chosen_colours(browse, ids):
     assert 'data-scheme="light"' in page.request.get("/").text()
 
 
+def wait_for_earlier_requests(page):
+    """The browser reports requests in the order in which they start."""
+    page.evaluate("fetch('/v1/market').then(() => {})")
+
+
 def test_a_visitor_loads_no_page_of_members_staff_or_the_owner(browse, ids):
     page, scripts = browse(), []
     page.on("request", lambda request: scripts.append(request.url))
     page.clock.install()
     open_without_scripts(page, "/pages/about")()
-    with page.expect_response("**/assets/sign_up-*.js"):
+    with page.expect_response("**/assets/support-*.js") as last:
         page.clock.fast_forward(6000)
-    assert [url for url in scripts if re.search("/assets/(staff|owner|frame|orders)", url)] == []
+    page.evaluate("url => import(url).then(() => {})", last.value.url)
+    wait_for_earlier_requests(page)
+    others = "/assets/(staff|owner|frame|orders|account-)"
+    assert [url for url in scripts if re.search(others, url)] == []
+
+
+def test_pages_load_in_the_background_one_after_another(browse, ids):
+    page, scripts, held = browse(), [], []
+    page.on("request", lambda request: scripts.append(request.url))
+    page.clock.install()
+    open_without_scripts(page, "/pages/about")()
+    page.route("**/assets/listing-*.js", lambda route: held.append(route))
+    with page.expect_request("**/assets/listing-*.js"):
+        page.clock.fast_forward(6000)
+    wait_for_earlier_requests(page)
+    assert [url for url in scripts if re.search("/assets/(person|sign_up)-", url)] == []
+    with page.expect_response("**/assets/sign_up-*.js"):
+        held[0].continue_()
