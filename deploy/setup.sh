@@ -21,7 +21,7 @@ else
   CLIPPY_PACKAGE=rust-clippy
   FUZZ_CLANG_VERSION=19
 fi
-# Earlier versions also walk through the system's headers, and take twice as long.
+# clang-tidy 22 skips the system's headers, which halves the time for a file.
 CLANG_TIDY=clang-tidy-22
 
 DEBIAN_PACKAGES="

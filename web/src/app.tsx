@@ -27,7 +27,7 @@ const memberPage = (load: LoadPage) => page(load, memberPages);
 /** A page that reads `useToolTexts`. Few people open these. */
 const toolPage = (load: LoadPage) => page(load, undefined, 'tools');
 
-/** One page at a time: over HTTP/1.1, a person's own requests would wait behind the files of all pages. */
+/** Loads the listed pages one at a time, so that a person's own requests do not queue behind all their files. */
 async function loadInBackground(): Promise<void> {
   await addTextFiles('further');
   for (const load of [...publicPages, ...(hasSession() ? memberPages : [])]) await load();

@@ -154,7 +154,7 @@ def test_the_server_knows_the_chosen_colours(browse, ids):
 
 
 def wait_for_earlier_requests(page):
-    """The browser reports requests in the order in which they start."""
+    """Sends a request and waits for it: by then the browser has reported all earlier ones."""
     page.evaluate("fetch('/v1/market').then(() => {})")
 
 
@@ -165,6 +165,7 @@ def test_a_visitor_loads_no_page_of_members_staff_or_the_owner(browse, ids):
     open_without_scripts(page, "/pages/about")()
     with page.expect_response("**/assets/support-*.js") as last:
         page.clock.fast_forward(6000)
+    # Support is the last public page. Once its script has run, the shop would ask for the next.
     page.evaluate("url => import(url).then(() => {})", last.value.url)
     wait_for_earlier_requests(page)
     others = "/assets/(staff|owner|frame|orders|account-)"
