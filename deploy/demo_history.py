@@ -1,7 +1,7 @@
 """Gives the demo its past: people join, list, buy, quarrel and get paid, day by day.
 
 The node runs with a clock that this module moves, so deadlines, payouts and invoices follow by
-themselves. The same seed gives the same trade.
+themselves. No choice depends on the date, so every run has the same trade.
 """
 
 import collections
@@ -34,6 +34,7 @@ class Sale:
     seller: str
     listing: str
     order: str
+    pickup_code: str | None  # None for a parcel
 
     @property
     def path(self) -> str:
@@ -75,9 +76,9 @@ class History:
         self.after(DAYS - 5, lambda: self.buy(models[0], self.list_like(models[0]), self.quarrel))
 
         for day in range(DAYS):
-            self.day, today = day, start + datetime.timedelta(days=day)
-            self.clock.set(today)
-            busy = 2 + day // 20 + (2 if today.weekday() >= 5 else 0)
+            self.day = day
+            self.clock.set(start + datetime.timedelta(days=day))
+            busy = 2 + day // 20 + (2 if day % 7 >= 5 else 0)
             for _ in range(self.chance.randint(busy // 2, busy + 1)):
                 self.after(0, self.offer, self.chance.choice(models))
             for step in self.agenda[day]:  # grows while it runs
@@ -134,12 +135,12 @@ class History:
         body = {"listing_id": listing, "quantity": 1, "address": self.shop.addresses[buyer],
                 "complete": {"payment_method": "pm_sandbox_fees"}}
         paid = self.shop.post(buyer, "/v1/checkouts", body, key=fresh_key())
-        end(Sale(buyer, model["seller"], listing, paid["order_ids"][0]))
+        order = self.shop.send(buyer, "GET", f"/v1/orders/{paid['order_ids'][0]}")
+        end(Sale(buyer, model["seller"], listing, order["id"], order["fulfilment"]["pickup_code"]))
 
     def ship(self, sale: Sale) -> None:
-        order = self.shop.send(sale.buyer, "GET", sale.path)
-        if code := order["fulfilment"]["pickup_code"]:
-            self.shop.post(sale.seller, f"{sale.path}/hand-over", {"code": code})
+        if sale.pickup_code:
+            self.shop.post(sale.seller, f"{sale.path}/hand-over", {"code": sale.pickup_code})
         else:
             self.shop.post(sale.seller, f"{sale.path}/ship", {"carrier": "DHL"})
 
@@ -186,5 +187,8 @@ class History:
             body = {"outcome": self.chance.choice(("refund_full", "release")), "final": True}
             self.operator.post_with_key(f"/admin{path}/resolve", body).expect(200)
 
-        self.after(1, self.ship, sale)
-        self.after(3, escalate)
+        if sale.pickup_code:  # the hand-over counts as the receipt, which rules out a dispute
+            self.reduce_price(sale)
+        else:
+            self.after(1, self.ship, sale)
+            self.after(3, escalate)
