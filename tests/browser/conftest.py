@@ -14,10 +14,12 @@ from playwright.sync_api import expect, sync_playwright
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path += [str(ROOT / "tests" / "process"), str(ROOT / "deploy")]
 
-from harness import books  # noqa: E402
+from harness import books, surroundings  # noqa: E402
 from harness.node import Node  # noqa: E402
 from harness.story import PASSWORD, Market  # noqa: E402
 from harness.waiting import TIMEOUT_FACTOR  # noqa: E402
+
+surroundings.reset()
 
 WAIT_MS = 30_000 * TIMEOUT_FACTOR  # tests wait for conditions, and seldom that long
 expect.set_options(timeout=WAIT_MS)
@@ -55,7 +57,7 @@ def open_context(chromium, address, email=None, password=PASSWORD, **options):
     """Returns a browser with cookies of its own, signed in if there is an email address. Its list
     `errors` gets what goes wrong in its pages."""
     context = chromium.new_context(base_url=f"http://{address}", reduced_motion="reduce",
-                                   **{"locale": "en-GB"} | options)
+                                   **{"locale": "en-GB", "timezone_id": "UTC"} | options)
     context.set_default_timeout(WAIT_MS)
     context.on("request", lambda request: books.note_request(
         address, request.method, request.url.partition(address)[2]))
