@@ -5,17 +5,15 @@
 
 The texts are in the folder demo/. All requests have fixed idempotency keys, so a run continues where
 an interrupted one ended. The last request creates the account of a visitor: if it exists, the shop
-is full and nothing is sent. In a checkout, which can build the library that sets a node's clock
-back, a new data directory also gets a past (demo_history.py).
+is full and nothing is sent. A new data directory also gets a past (demo_history.py).
 """
 
 import collections
 import concurrent.futures
-import contextlib
 import csv
-import http.client
+import hashlib
+import io
 import json
-import os
 import pathlib
 import re
 import shutil
@@ -26,7 +24,9 @@ import tempfile
 import threading
 import time
 import tomllib
-from urllib.parse import quote
+from collections.abc import Callable
+from typing import Any
+from urllib.parse import quote, urlsplit
 
 try:
     from PIL import Image
@@ -35,21 +35,17 @@ except ImportError:
              "On Debian: apt install python3-pil")
 
 HERE = pathlib.Path(__file__).resolve().parent
-IS_INSTALLED = (HERE / "harness").is_dir()  # see debian/shared_files.py
+IS_INSTALLED = (HERE / "demo" / "pictures").is_dir()  # see debian/shared_files.py
 if IS_INSTALLED:
     DRAWINGS = HERE / "demo" / "pictures"
     sys.dont_write_bytecode = True  # removing the package would leave these files behind
 else:
     DRAWINGS = HERE.parent / "web" / "public" / "pictures"
-    sys.path.insert(0, str(HERE.parent / "tests" / "process"))
 
 import demo_duties  # noqa: E402
 import demo_history  # noqa: E402
-from harness.client import Client  # noqa: E402
-from harness.codes import Mailbox  # noqa: E402
-from harness.pictures import description, encode, send_file  # noqa: E402
-from harness.shims import ShiftedClock  # noqa: E402
-from harness.story import Market  # noqa: E402
+from demo_client import Client  # noqa: E402
+from demo_clock import Clock, open_clock  # noqa: E402
 
 PASSWORD = "a bicycle for two"
 CONNECTIONS = 8
@@ -70,7 +66,8 @@ DONE = (200, 201, 409)  # 409: an interrupted run has taken this step
 OPTIONS = {"log.requests": "false", "limits.signup_per_min": 1000, "limits.login_per_min": 1000,
            "limits.rooms_per_h": 1000, "limits.messages_per_min": 1000,
            "limits.requests_per_s": 10_000}
-PAST_OPTIONS = OPTIONS | ShiftedClock.TRUSTED | {"auth.refresh_ms": 100 * 86_400_000}
+# Deadlines that move money follow each jump of the clock at once, and sessions outlast the history.
+PAST_OPTIONS = OPTIONS | {"clock.jump_hold_ms": 0, "auth.refresh_ms": 100 * 86_400_000}
 # With any other option, a node may reach a service that has the real time.
 HARMLESS_OPTIONS = ("data_dir", "http.address", "http.port", "admin.address", "admin.port",
                     "links.port", "log.", "limits.", "auth.argon2_")
@@ -134,6 +131,16 @@ def delivery_of(row):
     return {"shipping_options": options} | sized
 
 
+def wait_for(find: Callable[[], Any], what: str) -> Any:
+    """Returns the first true result of `find`. Raises TimeoutError after a minute."""
+    end = time.monotonic() + 60
+    while not (found := find()):
+        if time.monotonic() > end:
+            raise TimeoutError(f"waited a minute for {what}")
+        time.sleep(0.02)
+    return found
+
+
 class Shop:
     def __init__(self, address):
         self.address = address
@@ -148,14 +155,14 @@ class Shop:
         """Sends a request of this person. If a rate limit refuses it, repeats it later."""
         if not hasattr(self.threads, "client"):
             self.threads.client = Client(self.address)
-        client = self.threads.client
-        client.token = self.tokens.get(person)
+        token = self.tokens.get(person)
         while True:
-            response = client.call(method, path, body, key=key and quote(f"demo: {key}"), **more)
+            response = self.threads.client.call(method, path, body, token=token,
+                                                key=key and quote(f"demo: {key}"), **more)
             if response.status == 401 and person in self.refresh_tokens:
-                client.token = self.refresh(person)
+                token = self.refresh(person)
             elif response.status == 429:
-                time.sleep(int(response.field("Retry-After")))
+                time.sleep(int(response.headers["Retry-After"]))
             else:
                 return response.expect(*statuses)
 
@@ -188,21 +195,27 @@ class Shop:
 
     def verify_email(self, admin, name):
         """Enters the code from the sandbox. A node with a real mail server has none."""
-        mailbox = Mailbox(Market(self.address, admin), f"{name}@demo.example")
-        if mailbox.seen:
+        operator, path = Client(admin), f"/sandbox/outbox/mail?to={name}@demo.example&limit=100"
+
+        def read_mails() -> list[dict]:
+            return operator.call("GET", path).expect(200)["data"]
+
+        if earlier := read_mails():
             sent = self.post(name, "/v1/auth/otp", {"purpose": "verify_email"}, statuses=(202,))
-            self.post(name, "/v1/auth/otp/verify",
-                      {"otp_id": sent["otp_id"], "code": mailbox.code()})
+            codes = wait_for(lambda: [one["subject"][:6] for one in read_mails()
+                                      if one["type"].startswith("code.") and one not in earlier],
+                             f"the mail with the code of {name}")
+            self.post(name, "/v1/auth/otp/verify", {"otp_id": sent["otp_id"], "code": codes[0]})
 
     def hire(self, admin, name, display_name, role):
         """Returns false if the admin listener wants a token. Such a node is no playground, and
         must not get an administrator whose password everybody knows."""
         operator = Client(admin)
-        if operator.get("/admin/users").status == 401:
+        if operator.call("GET", "/admin/users").status == 401:
             return False
         self.sign_up(name, display_name)
         path = f"/admin/users/{self.send(name, 'GET', '/v1/me')['id']}/roles"
-        operator.put(path, {"roles": [role]}).expect(200)
+        operator.call("PUT", path, {"roles": [role]}).expect(200)
         return True
 
     def has_owner(self):
@@ -210,15 +223,15 @@ class Shop:
 
     def set_up_market(self):
         """Saves the demo's settings, unless somebody has saved settings before."""
-        current = Client(self.address).get("/v1/market")
-        if current.etag != '"v0"':
+        current = Client(self.address).call("GET", "/v1/market")
+        if current.headers["ETag"] != '"v0"':
             return
         settings = current.expect(200) | read_toml("market.toml")
         file = (DRAWINGS / "bikes.png").read_bytes()
         banner = self.post("admin", "/v1/admin/market/pictures", file,
                            headers={"Content-Type": "image/png"})
         settings["front_page"][0]["picture"] = banner["hash"]
-        self.send("admin", "PUT", "/v1/admin/market", settings, if_match=current.etag)
+        self.send("admin", "PUT", "/v1/admin/market", settings, headers={"If-Match": '"v0"'})
 
     def load_places(self):
         """Loads a few towns in the format of GeoNames, unless the market has places."""
@@ -247,9 +260,15 @@ class Shop:
     def upload(self, person, category, view):
         """Returns the id of a picture. It needs no fixed key: the same file gets the same id."""
         drawing = DRAWINGS / f"{category.split('.')[0]}.png"
-        file = encode(Image.open(drawing).convert("RGB").crop(view), quality=95)
-        started = self.post(person, "/v1/uploads", description(file), key=time.time_ns())
-        send_file(self.address, started, file)
+        encoded = io.BytesIO()
+        Image.open(drawing).convert("RGB").crop(view).save(encoded, "JPEG", quality=95)
+        file = encoded.getvalue()
+        description = {"content_type": "image/jpeg", "bytes": len(file),
+                       "sha256": hashlib.sha256(file).hexdigest()}
+        started = self.post(person, "/v1/uploads", description, key=time.time_ns())
+        url = urlsplit(started["url"])  # has a host only if the file goes to a bucket
+        Client(url.netloc or self.address).call("PUT", f"{url.path}?{url.query}", file,
+                                                headers=started["headers"]).expect(200)
         return self.post(person, f"/v1/uploads/{started['upload_id']}/complete")["id"]
 
     def publish(self, row: dict, key: str) -> str:
@@ -374,7 +393,7 @@ class Shop:
                 self.send(person, "PUT", f"{path}/read", {"seq": len(lines)})
 
 
-def stock(shop: Shop, admin: str | None, clock: ShiftedClock | None = None) -> None:
+def stock(shop: Shop, admin: str | None, clock: Clock | None = None) -> None:
     """With the node's clock, the shop grows over many days."""
     people = read_toml("people.toml")
     listings = read_listings()
@@ -459,13 +478,8 @@ def start(program, options, defaults=OPTIONS, output=sys.stdout, **process_optio
 
 def wait_until_ready(address: str) -> None:
     """A node listens before it has read the market's settings, and refuses commands until then."""
-    for _ in range(1200):
-        with contextlib.closing(http.client.HTTPConnection(address, timeout=10)) as connection:
-            connection.request("GET", "/readyz")
-            if connection.getresponse().status == 200:
-                return
-        time.sleep(0.05)
-    raise TimeoutError("the node is not ready after a minute")
+    client = Client(address)
+    wait_for(lambda: client.call("GET", "/readyz").status == 200, "the node to be ready")
 
 
 def find_new_playground(program: str, options: list[str]) -> pathlib.Path | None:
@@ -485,11 +499,11 @@ def stock_in_the_past(program: str, options: list[str], data: pathlib.Path) -> N
     """Runs a node of its own for that. If it cannot finish, `data` is empty again."""
     print(f"Trading for {demo_history.DAYS} days; this takes about a minute.", flush=True)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    with ShiftedClock(demo_history.first_day()) as clock, tempfile.TemporaryFile("w+") as log:
+    with open_clock(demo_history.DAYS) as clock, tempfile.TemporaryFile("w+") as log:
         process = None
         try:
             process, addresses = start(program, options, PAST_OPTIONS, log, stderr=log,
-                                       env=os.environ | clock.environment)
+                                       env=clock.environment)
             wait_until_ready(addresses[0])
             stock(Shop(addresses[0]), addresses[1], clock)
         except BaseException as error:
@@ -507,7 +521,7 @@ def stock_in_the_past(program: str, options: list[str], data: pathlib.Path) -> N
 
 
 def start_and_fill(program, options):
-    if not IS_INSTALLED and (data := find_new_playground(program, options)):
+    if data := find_new_playground(program, options):
         stock_in_the_past(program, options, data)
     process, addresses = start(program, options)
     for number in (signal.SIGINT, signal.SIGTERM):

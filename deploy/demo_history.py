@@ -6,15 +6,14 @@ themselves. No choice depends on the date, so every run has the same trade.
 
 import collections
 import dataclasses
-import datetime
 import functools
 import random
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+from demo_client import Client, fresh_key
+from demo_clock import Clock
 from demo_duties import STREET
-from harness.client import Client, fresh_key
-from harness.shims import ShiftedClock
 
 if TYPE_CHECKING:
     from demo import Shop
@@ -41,12 +40,8 @@ class Sale:
         return f"/v1/orders/{self.order}"
 
 
-def first_day() -> datetime.datetime:
-    return datetime.datetime.now(datetime.UTC) - datetime.timedelta(days=DAYS)
-
-
 class History:
-    def __init__(self, shop: "Shop", admin: str, clock: ShiftedClock) -> None:
+    def __init__(self, shop: "Shop", admin: str, clock: Clock) -> None:
         self.shop = shop
         self.admin = admin
         self.operator = Client(admin)
@@ -62,7 +57,6 @@ class History:
 
     def live(self, listings: list[Row]) -> None:
         """Publishes the listings over all days, in their order. Beside them, their like is sold."""
-        start = first_day()
         models = [row for row in listings
                   if " " not in row["price"] and 0 < float(row["price"]) <= PRICE_MAX]
         sellers = sorted({row["seller"] for row in listings})
@@ -77,14 +71,15 @@ class History:
 
         for day in range(DAYS):
             self.day = day
-            self.clock.set(start + datetime.timedelta(days=day))
+            self.clock.set_back(DAYS - day)
             busy = 2 + day // 20 + (2 if day % 7 >= 5 else 0)
             for _ in range(self.chance.randint(busy // 2, busy + 1)):
                 self.after(0, self.offer, self.chance.choice(models))
             for step in self.agenda[day]:  # grows while it runs
                 step()
-            self.operator.post("/admin/books/compare", {}).expect(200)  # posts the provider's fees
-        self.clock.set(datetime.datetime.now(datetime.UTC))
+            # The comparison posts the provider's fees.
+            self.operator.call("POST", "/admin/books/compare", {}).expect(200)
+        self.clock.set_back(0)
         for seller in sellers:
             self.read_notifications(seller)
 
@@ -185,7 +180,7 @@ class History:
 
         def decide(path: str) -> None:
             body = {"outcome": self.chance.choice(("refund_full", "release")), "final": True}
-            self.operator.post_with_key(f"/admin{path}/resolve", body).expect(200)
+            self.operator.call("POST", f"/admin{path}/resolve", body, key=fresh_key()).expect(200)
 
         if sale.pickup_code:  # the hand-over counts as the receipt, which rules out a dispute
             self.reduce_price(sale)

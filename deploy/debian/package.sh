@@ -30,6 +30,9 @@ END
 root=debian/tmp
 documents=$root/usr/share/doc/resalehub
 install -D --strip "$program" $root/usr/bin/resalehub
+clock=$root/usr/lib/resalehub/demo_clock.so
+cc -shared -fPIC -O2 -o demo_clock.so "$checkout/deploy/demo_clock.c"
+install -D -m 644 --strip demo_clock.so $clock
 install -D -m 644 -t $root/etc/resalehub debian/node.toml
 install -D -m 644 -t $root/lib/systemd/system debian/resalehub.service
 install -D -t $root/DEBIAN debian/postinst debian/prerm
@@ -42,6 +45,6 @@ Copyright 2026 Resale Hub
 The program contains RocksDB, copyright Facebook, Inc. and the LevelDB authors, under the Apache
 License 2.0: see /usr/share/common-licenses/Apache-2.0.
 END
-dpkg-shlibdeps --warnings=0 $root/usr/bin/resalehub
+dpkg-shlibdeps --warnings=0 $root/usr/bin/resalehub $clock
 dpkg-gencontrol -DBuilt-Using="rocksdb (= $(dpkg-query -Wf '${source:Version}' librocksdb-dev))"
 dpkg-deb --root-owner-group -Zgzip -z6 --build $root "$output"

@@ -1,7 +1,6 @@
 """shared_files.py FOLDER: copies the manual, the example files and the demo to the folder that
 becomes /usr/share."""
 
-import modulefinder
 import pathlib
 import re
 import shutil
@@ -45,18 +44,11 @@ def copy_manual(folder: pathlib.Path) -> None:
 
 
 def copy_demo(folder: pathlib.Path) -> None:
-    """Copies the script, its data, and the modules of the tests' API client that it imports."""
+    """Copies the scripts and their data. package.sh builds the library of demo_clock.c."""
     for script in ROOT.glob("deploy/demo*.py"):
         copy(script, folder / script.name)
     copy(ROOT / "deploy/demo", folder / "demo")
     copy(ROOT / "web/public/pictures", folder / "demo/pictures")
-    tests = ROOT / "tests/process"
-    finder = modulefinder.ModuleFinder([str(tests), str(ROOT / "deploy")])
-    finder.run_script(str(ROOT / "deploy/demo.py"))
-    for name in finder.modules:
-        if name.startswith("harness"):
-            path = pathlib.Path("harness", f"{name.partition('.')[2] or '__init__'}.py")
-            copy(tests / path, folder / path)
 
 
 if __name__ == "__main__":

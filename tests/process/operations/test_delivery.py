@@ -31,6 +31,7 @@ from harness.raw import RawConnection
 from harness.story import Market
 from harness.tools import DEPLOY, find_tool, run_tool
 from harness.waiting import wait_until
+from test_demo import check_history, demo_at
 
 DOCKERFILE = DEPLOY / "container/Dockerfile"
 COMPOSE_FILE = DEPLOY / "container/compose.yaml"
@@ -551,30 +552,18 @@ def test_the_package_has_the_manual_with_all_that_it_links_to(unpacked):
     assert [(page, target) for page, target in links if not (page.parent / target).exists()] == []
 
 
-def test_the_package_runs_the_demo_without_the_checkout(unpacked, tmp_path):
+def test_the_package_runs_the_demo_with_its_history_without_checkout_and_compiler(unpacked,
+                                                                                  tmp_path):
     before = set(unpacked.rglob("*"))
-    address = f"127.0.0.1:{free_port()}"
-    command = [unpacked / "bin/resalehub", "serve", "--demo", "--data-dir", "data",
-               "--http", address, "--admin", f"127.0.0.1:{free_port()}", "--links.port=0",
-               "--auth.argon2_memory_bytes=8192", "--auth.argon2_passes=1"]
-    # The first python3 on the PATH must be one with Pillow.
-    path = f"{os.path.dirname(sys.executable)}:{os.environ['PATH']}"
-    environment = clean_environment({"PATH": path, "PYTHONPATH": "", "PYTHONDONTWRITEBYTECODE": ""})
-    log = tmp_path / "log"
-    with open(log, "wb") as file:
-        demo = subprocess.Popen(command, cwd=tmp_path, env=environment, stdout=file, stderr=file)
-    try:
-        wait_until(lambda: demo.poll() is not None or "The shop is full" in log.read_text(),
-                   "the demo has filled the shop", 180, show=log.read_text)
-        assert demo.poll() is None, log.read_text()
+    moment = "end_of_year_before_midnight"
+    command = [unpacked / "bin/resalehub", "serve", "--demo"]
+    variables = {"PATH": str(unpacked / "bin"), "PYTHONPATH": "", "PYTHONDONTWRITEBYTECODE": ""}
+    with demo_at(moment, command, tmp_path, variables) as (http, admin):
+        check_history(moment, http, admin)
         login = {"email": "mara@demo.example", "password": "a bicycle for two"}
-        token = Client(address).post("/v1/auth/login", login).expect(200)["access_token"]
-        assert Client(address, token).get_all("/v1/orders")
-    finally:
-        demo.terminate()
-        status = demo.wait(60)
-    assert status == 0
-    assert "/setup#" not in log.read_text()
+        token = Client(http).post("/v1/auth/login", login).expect(200)["access_token"]
+        assert Client(http, token).get_all("/v1/orders")
+    assert "/setup#" not in (tmp_path / "log").read_text()
     assert set(unpacked.rglob("*")) == before
 
 

@@ -1,6 +1,8 @@
 """The demo shows what an owner can make of a market."""
 
+import contextlib
 import datetime
+import os
 import subprocess
 import sys
 
@@ -10,8 +12,27 @@ from harness.document import admin_addresses
 from harness.journal import check_journal
 from harness.market import change_market, setup_link
 from harness.node import ROOT, Node, binary, clean_environment, free_port
+from harness.shims import ShiftedClock
 from harness.story import euros
 from harness.waiting import TIMEOUT_FACTOR, wait_until
+
+# When the demo starts, with the offset of the machine's time zone. The market's is Europe/Berlin.
+MOMENTS = {
+    "monday": "2027-03-29T00:00:05+02:00",  # after the change to summer time
+    "tuesday": "2027-03-30T06:00:00-12:00",
+    "wednesday_end_of_month": "2027-03-31T12:00:00+14:00",
+    "thursday": "2027-04-01T09:00:00+05:45",
+    "friday": "2027-04-02T15:00:00-07:00",
+    "saturday": "2027-04-03T18:00:00+09:00",
+    "sunday": "2027-04-04T21:00:00+00:00",
+    "before_midnight_in_utc": "2027-06-15T23:59:50+00:00",
+    "before_midnight_in_the_market": "2027-10-31T23:59:50+01:00",  # a day of 25 hours
+    "end_of_year_before_midnight": "2027-12-31T23:59:50+00:00",
+    "new_year": "2028-01-01T12:00:00+00:00",
+    "leap_day": "2028-02-29T12:00:00+00:00",
+}
+# test_delivery.py runs the package's demo at a second moment.
+CHOSEN = list(MOMENTS) if os.environ.get("RESALEHUB_FULL_SIZE") else ["wednesday_end_of_month"]
 
 
 def run_demo(node):
@@ -59,28 +80,50 @@ def test_the_demo_keeps_settings_that_were_saved_before(new_node):
     assert Client(new_node.http).get("/v1/market").expect(200) == saved
 
 
-def test_the_demo_has_90_days_of_trade_whose_journal_hledger_reads(tmp_path):
+@contextlib.contextmanager
+def demo_at(moment, command, folder, variables=None):
+    """Starts the demo in `folder` at one of MOMENTS, and yields its two addresses when the shop is
+    full. Afterwards the demo must end without an error. Its output is in the file `log`."""
     http, admin = (f"127.0.0.1:{free_port()}" for _ in range(2))
-    command = [sys.executable, ROOT / "deploy/demo.py", binary(), "--data-dir", tmp_path / "data",
-               "--http", http, "--admin", admin, "--links.port=0",
-               "--auth.argon2_memory_bytes=8192", "--auth.argon2_passes=1"]
     admin_addresses.add(admin)
     admin_addresses.discard(http)
-    log = tmp_path / "log"
-    with open(log, "wb") as file:
-        demo = subprocess.Popen(command, env=clean_environment(), stdout=file, stderr=file)
-    try:
-        wait_until(lambda: demo.poll() is not None or "The shop is full" in log.read_text(),
-                   "the demo has filled the shop", 180, show=log.read_text)
-        assert demo.poll() is None, log.read_text()
-        login = {"email": "admin@demo.example", "password": "a bicycle for two"}
-        ada = Client(http, Client(http).post("/v1/auth/login", login).expect(200)["access_token"])
-        balances = check_journal(ada, admin)
-        assert balances["EUR", "revenues:commission"] < 0
-        assert balances["EUR", "expenses:provider_fees"] > 0
-        days = {one["placed_at"][:10] for one in ada.get_all("/v1/admin/lists/orders")}
-        assert len(days) > 75
-        assert min(days) <= str(datetime.date.today() - datetime.timedelta(days=87))
-    finally:
-        demo.terminate()
-        demo.wait(60)
+    command = [*command, "--data-dir", "data", "--http", http, "--admin", admin, "--links.port=0",
+               "--auth.argon2_memory_bytes=8192", "--auth.argon2_passes=1"]
+    offset = MOMENTS[moment][-6:]
+    zone = f"LOCAL{'-' if offset[0] == '+' else '+'}{offset[1:]}"  # TZ counts westwards
+    log = folder / "log"
+    with ShiftedClock(MOMENTS[moment]) as clock, open(log, "wb") as file:
+        environment = clean_environment(clock.environment | {"TZ": zone} | (variables or {}))
+        demo = subprocess.Popen(command, cwd=folder, env=environment, stdout=file, stderr=file)
+        try:
+            wait_until(lambda: demo.poll() is not None or "The shop is full" in log.read_text(),
+                       "the demo has filled the shop", 300, 0.2, log.read_text)
+            assert demo.poll() is None, log.read_text()
+            yield http, admin
+        finally:
+            demo.terminate()
+            status = demo.wait(60)
+    assert status == 0, log.read_text()
+
+
+def check_history(moment, http, admin):
+    """Checks that 90 days of trade end at the moment, and that their books are right."""
+    login = {"email": "admin@demo.example", "password": "a bicycle for two"}
+    ada = Client(http, Client(http).post("/v1/auth/login", login).expect(200)["access_token"])
+    balances = check_journal(ada, admin)
+    assert balances["EUR", "revenues:commission"] < 0
+    assert balances["EUR", "expenses:provider_fees"] > 0
+    orders = ada.get_all("/v1/admin/lists/orders")
+    start = datetime.datetime.fromisoformat(MOMENTS[moment])
+    days_ago = {round((start - datetime.datetime.fromisoformat(one["placed_at"]))
+                      / datetime.timedelta(days=1)) for one in orders}
+    assert len(days_ago) > 75
+    assert min(days_ago) == 0 and 87 <= max(days_ago) <= 90
+    assert "disputed" in {one["status"] for one in orders}
+
+
+@pytest.mark.parametrize("moment", CHOSEN)
+def test_the_demo_has_90_days_of_trade_whose_journal_hledger_reads(moment, tmp_path):
+    command = [sys.executable, ROOT / "deploy/demo.py", binary()]
+    with demo_at(moment, command, tmp_path) as (http, admin):
+        check_history(moment, http, admin)
