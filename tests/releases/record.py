@@ -3,7 +3,8 @@
     build/python/bin/python tests/releases/record.py PROGRAM NAME
 
 Writes tests/releases/NAME.tar.xz: a small market as PROGRAM stores it, a backup of it, what PROGRAM
-responds about it, and the interface of PROGRAM. Needs `ldb`, from Debian's package rocksdb-tools.
+responds about it, the interface of PROGRAM, and the example of the fault-injection kit from the
+commit NAME. Needs `ldb`, from Debian's package rocksdb-tools.
 """
 
 import argparse
@@ -15,45 +16,49 @@ import re
 import subprocess
 import sys
 import tarfile
-import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "process"))
 
 from harness import books, releases
 from harness.document import Document
-from harness.node import Node
+from harness.node import ROOT, Node
 from harness.receiver import Receiver
 from harness.releases import OPERATOR, VISITOR
 from harness.shims import ShiftedClock
-from stored_market import StoredMarket
+from stored_market import INVOICED_DAY, StoredMarket
 
 HOUR_S = 3600
 DAY_MS = 24 * HOUR_S * 1000
 ARCHIVE_BYTES_MAX = 1_000_000
+KIT_EXAMPLE = "tests/simulation/example"
 # No token or reservation expires during a test, and the gate opens only on request.
 OPTIONS = {"cluster.partitions": 4, "cluster.format_delay_ms": 0, "auth.access_ms": DAY_MS,
            "checkout.reservation_ms": DAY_MS, "providers.allow_private_addresses": True,
            "messaging.site_url": "https://market.example"}
 
-# Routes about the process or the cluster, streams, exports that contain their own time, and mail,
-# which is rendered from the program's templates when it is read.
+# Routes about the process or the cluster, streams, exports that contain their own time or repeat a
+# list, the program's own texts and presets, and mail, which is rendered when it is read.
 NOT_OF_THE_MARKET = re.compile(
     r"/(healthz|readyz|metrics|console|assets/.*|\.well-known/.*)"
     r"|/admin/(entities|format|index|load|moves|nodes|partitions|purge|verify|where)\b.*"
+    r"|/admin/(resizing|restore)|(/v1)?/admin/overview/progress|/v1/admin/exports/.*"
+    r"|/v1/admin/market/(checklist|presets)|/v1/market/texts/.*"
     r"|/v1/(openapi.json|asyncapi.json|event-types|events/stream|ws|me/export)|/problems.*"
     r"|/sandbox/outbox/.*")
 QUERIES = {"/v1/orders": ["?role=buyer", "?role=seller"],
            "/v1/offers": ["?role=buyer", "?role=seller"],
-           "/v1/search": ["", "?q=rennrad"], "/v1/search/suggest": ["?q=renn"],
-           "/v1/messages": ["?q=frame"],
+           "/v1/search": ["", "?q=rennrad", "?category=bikes.road&field=brakes:disc"],
+           "/v1/search/suggest": ["?q=renn"], "/v1/messages": ["?q=frame"],
            "/admin/events": [f"?partition={one}" for one in range(OPTIONS["cluster.partitions"])]}
 # Values of the path variables that are not ids, and the kinds of ids by the word before them.
-NAMES = {"legal": ["terms"], "consumers": ["warehouse"], "api-keys": ["2"]}
+NAMES = {"legal": ["terms"], "consumers": ["warehouse"], "api-keys": ["2"], "pages": ["about"],
+         "revisions": ["1", "4"]}
 PREFIXES = {"approvals": "apr", "cases": "case", "disputes": "dsp", "orders": "ord", "users": "usr",
             "campaigns": "cmp", "carts": "crt", "checkouts": "chk", "jobs": "job", "media": "pic",
             "listings": "lst", "offers": "off", "order-groups": "grp", "payments": "pay",
             "payouts": "pout", "refunds": "rfd", "reviews": "rev", "rooms": "room",
-            "support-tickets": "tkt", "webhook-endpoints": "whk"}
+            "support-tickets": "tkt", "webhook-endpoints": "whk", "shipments": "shp",
+            "restrictions": "rst"}
 
 
 def base32(number, length):
@@ -64,15 +69,17 @@ def base32(number, length):
 def stored_ids(node):
     """Returns the ids of all entities, from the keys of the state store (storage/keys.hpp). The
     controller is left out: it describes the nodes, which change at each start and restore."""
-    keys = subprocess.run(["ldb", f"--db={node.data / 'state'}", "--column_family=records", "scan",
-                           "--key_hex", "--no_value"], check=True, capture_output=True, text=True)
-    ids = []
-    for line in keys.stdout.split():
-        key = bytes.fromhex(line.removeprefix("0x"))
-        if len(key) == 24:
-            slot, ulid = int.from_bytes(key[2:4]), int.from_bytes(key[4:20])
-            prefix = key[20:].rstrip(b"\0").decode()
-            ids.append(f"{prefix}_{base32(slot, 3)}{base32(ulid, 26)}")
+    ids = set()
+    for family in "records", "events":  # many entities have events but no record
+        keys = subprocess.run(["ldb", f"--db={node.data / 'state'}", f"--column_family={family}",
+                               "scan", "--key_hex", "--no_value"],
+                              check=True, capture_output=True, text=True)
+        for line in keys.stdout.split():
+            key = bytes.fromhex(line.removeprefix("0x"))
+            if len(key) >= 24:
+                slot, ulid = int.from_bytes(key[2:4]), int.from_bytes(key[4:20])
+                prefix = key[20:24].rstrip(b"\0").decode()
+                ids.add(f"{prefix}_{base32(slot, 3)}{base32(ulid, 26)}")
     return sorted(one for one in ids if not one.startswith("ctl_"))
 
 
@@ -82,11 +89,13 @@ def paths_of(operation, ids):
         word, placeholder = variable.groups()
         prefix = "sch" if operation.pattern.startswith("/sandbox/") else PREFIXES.get(word)
         values = NAMES.get(word) or [one for one in ids if one.split("_")[0] == prefix]
-        paths = [operation.pattern.replace(placeholder, one) for one in values]
+        # Further variables are the numbers of a line and of a picture.
+        paths = [re.sub(r"{\w+}", "1", operation.pattern.replace(placeholder, one))
+                 for one in values]
     return [path + query for path in paths for query in QUERIES.get(operation.pattern, [""])]
 
 
-def read_responses(clients, documents, ids):
+def read_responses(clients, documents, ids, given_paths):
     """Returns the response to each GET route for each id, by caller and path. Refusals are
     included, because a later release must not show private data to more callers."""
     responses = {caller: {} for caller in clients}
@@ -96,22 +105,30 @@ def read_responses(clients, documents, ids):
             if operation.method != "GET" or NOT_OF_THE_MARKET.fullmatch(operation.pattern):
                 continue
             is_same_for_all = listener == "public" and not operation.accepts_token
-            for path in paths_of(operation, ids):
+            for path in given_paths.get(operation.pattern) or paths_of(operation, ids):
                 for caller in [VISITOR] if is_same_for_all else callers:
                     responses[caller][path] = releases.read_response(clients[caller], path)
     return responses
 
 
-def record(node, clock):
+def due_time(timer):
+    return datetime.datetime.fromisoformat(timer["due"]).timestamp()
+
+
+def record(node):
     """Fills the node, backs it up and stops it. Returns the recordings by name."""
     with Receiver() as receiver:
-        market = StoredMarket(node, receiver).description()
+        stored_market = StoredMarket(node, receiver)
+        market, paths = stored_market.description(), stored_market.paths()
         books.verify(node.admin)
-    # Let the short timers fire, such as those of reminders, so that none fires during a test.
-    node.stop()
-    clock.advance(2 * HOUR_S)
-    node.restart()
-    books.verify(node.admin)
+    # Let the short timers fire, such as those of reminders, so that none fires during a test. Some
+    # of them set a second one.
+    for _ in range(2):
+        node.stop()
+        node.clock.advance(2 * HOUR_S)
+        restarted_at = node.clock.now()
+        node.restart()
+        books.verify(node.admin)
     releases.wait_for_search(node)
 
     market["tokens"] = {role: one["session"]["access_token"]
@@ -120,8 +137,9 @@ def record(node, clock):
     documents = releases.read_documents(node)
     # Refunds and order groups are parts of entities; only responses have their ids.
     ids = stored_ids(node)
-    named = re.findall(r"\b(?:rfd|grp)_\w{29}", json.dumps(read_responses(clients, documents, ids)))
-    responses = read_responses(clients, documents, sorted({*ids, *named}))
+    named = re.findall(r"\b(?:rfd|grp)_\w{29}",
+                       json.dumps(read_responses(clients, documents, ids, paths)))
+    responses = read_responses(clients, documents, sorted({*ids, *named}), paths)
     books.verify(node.admin)
     entities = {one: releases.read_entity(clients[OPERATOR], one) for one in stored_ids(node)}
     releases.output_of("backup", "create", "--admin", node.admin,
@@ -131,25 +149,37 @@ def record(node, clock):
                  "commands": releases.read_commands()}
     market["data_format"] = clients[OPERATOR].get("/admin/format").expect(200)["data_format"]
     assert node.stop() == 0, node.log_tail()
-    market |= {"options": OPTIONS, "stopped_at": int(time.time()) + clock.word()}
+    market |= {"options": OPTIONS, "stopped_at": int(node.clock.now())}
     for entity, stored in entities.items():
+        # An entity can still list a timer that has fired without an event. `verify` has shown that
+        # no timer is overdue.
+        stored["timers"] = [one for one in stored["timers"] if due_time(one) > restarted_at]
         for timer in stored["timers"]:
-            due = datetime.datetime.fromisoformat(timer["due"]).timestamp()
-            assert due > market["stopped_at"] + HOUR_S, (
+            assert due_time(timer) > market["stopped_at"] + HOUR_S, (
                 f"The timer {timer} of {entity} could fire during a test. Record again.")
     return {"interface": interface, "market": market, "responses": responses, "entities": entities}
 
 
-def write_archive(target, folder, recordings):
-    def without_local_details(entry):
-        is_rocksdb_log = pathlib.PurePath(entry.name).name.startswith("LOG")  # names local paths
-        entry.uid, entry.gid, entry.uname, entry.gname = 0, 0, "", ""
-        return None if is_rocksdb_log else entry
+def copy_kit_example(commit, folder):
+    def git(*words):
+        return subprocess.run(["git", *words], cwd=ROOT, check=True, stdout=subprocess.PIPE).stdout
 
+    (folder / KIT_EXAMPLE).mkdir(parents=True)
+    for name in git("ls-tree", "--name-only", commit, f"{KIT_EXAMPLE}/").decode().split():
+        (folder / name).write_bytes(git("show", f"{commit}:{name}"))
+
+
+def without_local_details(entry):
+    is_rocksdb_log = pathlib.PurePath(entry.name).name.startswith("LOG")  # names local paths
+    entry.uid, entry.gid, entry.uname, entry.gname = 0, 0, "", ""
+    return None if is_rocksdb_log else entry
+
+
+def write_archive(target, folder, recordings):
     for name, content in recordings.items():
         (folder / f"{name}.json").write_text(json.dumps(content, indent=1))
     with tarfile.open(target, "w:xz") as archive:
-        for name in [*(f"{name}.json" for name in recordings), "data", "backup"]:
+        for name in [*(f"{name}.json" for name in recordings), "data", "backup", "kit"]:
             archive.add(folder / name, name, filter=without_local_details)
 
 
@@ -161,9 +191,10 @@ def main():
     arguments = parser.parse_args()
     os.environ["RESALEHUB_BINARY"] = str(arguments.program.resolve())
     target = releases.FOLDER / f"{arguments.name}.tar.xz"
-    options = OPTIONS | {"backup.secret": releases.BACKUP_SECRET}
-    with ShiftedClock() as clock, Node(options, clock.environment) as node:
-        recordings = record(node, clock)
+    options = OPTIONS | ShiftedClock.TRUSTED | {"backup.secret": releases.BACKUP_SECRET}
+    with ShiftedClock(INVOICED_DAY) as clock, Node(options, clock=clock) as node:
+        copy_kit_example(arguments.name, node.directory / "kit")
+        recordings = record(node)
         write_archive(target, node.directory, recordings)
     size = target.stat().st_size
     print(f"{target.name}: {size} bytes, {len(recordings['entities'])} entities, "

@@ -1,6 +1,7 @@
 """The archives in tests/releases/, and the functions that read a program and its market. The
 recorder and the compatibility test call the same functions, so their results can be compared."""
 
+import datetime
 import hashlib
 import json
 import re
@@ -8,15 +9,36 @@ import tarfile
 
 from harness.client import Client
 from harness.node import ROOT, run_program
+from harness.shims import ShiftedClock
 from harness.waiting import wait_until
 
 FOLDER = ROOT / "tests" / "releases"
 BACKUP_SECRET = "the secret of the backups in tests/releases"
+# Three stopped nodes with the market of this release, from tests/releases/record_cluster.py.
+CLUSTER_ARCHIVE, CLUSTER_RELEASE = FOLDER / "format6" / "cluster.tar.xz", "906033a"
+CLUSTER_NODES = ("n1", "n2", "n3")
+# No test listens at this address, so a stored port never leads to the node of another test.
+CLUSTER_ADDRESS = "127.0.0.6"
 OPERATOR, VISITOR = "operator", "visitor"  # callers without a token
 
 
 def names():
     return sorted(file.name.removesuffix(".tar.xz") for file in FOLDER.glob("*.tar.xz"))
+
+
+def previous_name():
+    """Returns the name of the archive of the commit in tests/previous_version."""
+    commit = (ROOT / "tests" / "previous_version").read_text()
+    [name] = [one for one in names() if commit.startswith(one)]
+    return name
+
+
+def extract(file, folder, parent):
+    """Creates `parent`/`folder` from that folder of the archive, and returns its path."""
+    with tarfile.open(file) as archive:
+        archive.extraction_filter = getattr(tarfile, "fully_trusted_filter", None)
+        archive.extractall(parent, [one for one in archive if one.name.split("/")[0] == folder])
+    return parent / folder
 
 
 class Release:
@@ -31,10 +53,26 @@ class Release:
 
     def extract(self, folder, parent):
         """Creates `parent`/`folder`, where `folder` is "data" or "backup"."""
-        with tarfile.open(self.archive) as archive:
-            archive.extraction_filter = getattr(tarfile, "fully_trusted_filter", None)
-            archive.extractall(parent, [one for one in archive if one.name.split("/")[0] == folder])
-        return parent / folder
+        return extract(self.archive, folder, parent)
+
+    def make_clock(self):
+        """Returns a clock that starts a minute after the end of the recording. No token or deadline
+        of the stored market has expired then, however old the release is."""
+        return ShiftedClock(
+            datetime.datetime.fromtimestamp(self.market["stopped_at"] + 60, datetime.UTC))
+
+
+def format_status(node):
+    return Client(node.admin).get("/admin/format").expect(200)
+
+
+def wait_for_open_gate(node):
+    """Returns the data format once it is the newest that the node's program reads."""
+    def open_format():
+        status = format_status(node)
+        return status["data_format"] == status["program_format"] and status["data_format"]
+
+    return wait_until(open_format, "the gate opens", 30, 0.1, node.log_tail)
 
 
 def output_of(*words, environment=None):
