@@ -1,20 +1,20 @@
 """The program keeps the interface of each release in tests/releases/, and opens what it stored."""
 
 import datetime
-import itertools
 import re
-import time
 
 import pytest
 from standardwebhooks import Webhook
 
-from harness import books, compatibility, payouts, pictures, releases
+from harness import books, codes, compatibility, parcels, payouts, pictures, releases, sellers
 from harness.client import Client
 from harness.node import ROOT, Node
 from harness.receiver import Receiver
-from harness.shims import ShiftedClock
-from harness.story import PASSWORD, Market, Person
+from harness.story import CARD, PASSWORD, Market, Person
 from harness.waiting import wait_until
+
+# The gate of an older release opens by itself (test_retired_formats.py).
+only_previous = pytest.mark.parametrize("release", [releases.previous_name()], indirect=True)
 
 
 @pytest.fixture(scope="module", params=releases.names())
@@ -24,11 +24,9 @@ def release(request):
 
 @pytest.fixture
 def stopped_node(release):
-    """A node without data whose clock is a minute after the end of the recording. No token or
-    deadline of the stored market has expired then, however old the release is."""
-    with ShiftedClock() as clock:
-        clock.advance(release.market["stopped_at"] + 60 - int(time.time()))
-        node = Node(release.market["options"], clock.environment)
+    """A node without data, at the time of the recording."""
+    with release.make_clock() as clock:
+        node = Node(release.market["options"], clock=clock)
         yield node
         node.discard()
 
@@ -97,6 +95,46 @@ def finish_open_orders(stored, seller, buyer):
     payouts.pay_out(seller)
 
 
+def finish_deliveries(stored, seller, business, buyer):
+    """Delivers a parcel with a label, ends a withdrawal, and buys an accepted bundle."""
+    def wait_for_status(order, status):
+        payouts.wait_for(lambda: buyer.api.get(f"/v1/orders/{order}").expect(200)["status"], status)
+
+    parcel, withdrawn = stored["travelling_parcel"], stored["withdrawn_order"]
+    seller.api.post_with_key(f"/v1/sandbox/shipments/{parcel['shipment']}/scans",
+                             {"kind": "delivered"}).expect(204)
+    wait_for_status(parcel["order"], "delivered")
+    business.api.post(f"/v1/orders/{withdrawn}/receive-return", {"restock": True}).expect(200)
+    wait_for_status(withdrawn, "refunded")
+    bundle = buyer.api.post_with_key("/v1/checkouts", {
+        "offer_id": stored["bundle_offer"], "address": parcels.RECIPIENT,
+        "complete": {"payment_method": CARD}}).expect(200, 201)
+    assert len(business.ship(bundle)["lines"]) == 2
+
+
+def invoice_earlier_month(month, staff, seller):
+    def invoices():
+        return seller.api.get("/v1/me/invoices").expect(200)["data"]
+
+    [earlier] = invoices()
+    staff.api.post("/v1/admin/invoices/months", {"from": month}).expect(200)
+    wait_until(lambda: len(invoices()) == 2, f"{month} is invoiced", 30, 0.1, invoices)
+    assert earlier in invoices()
+
+
+def continue_format_7(stored, market, seller, buyer):
+    """Continues the work that a market has from data format 7 on."""
+    business, staff = (ReturningPerson(market, stored["people"][one]) for one in ("other", "staff"))
+    finish_deliveries(stored, seller, business, buyer)
+    invoice_earlier_month(stored["uninvoiced_month"], staff, seller)
+    business.api.post(f"/v1/restrictions/{stored['restriction']}/appeal",
+                      {"text": "We have a licence."}).expect(200)
+    imported, visitor = stored["imported"], market.visitor()
+    visitor.post("/v1/auth/login", {"email": imported["email"],
+                                    "password": imported["password"]}).expect(200)
+    assert visitor.exchange("GET", imported["old_address"], None, {}).status == 301
+
+
 def continue_market(stored, node):
     """Signs in, finishes the open orders, and checks a webhook against the stored secret."""
     market = Market(node.http, node.admin)
@@ -114,6 +152,8 @@ def continue_market(stored, node):
         seller.api.patch(endpoint, {"url": receiver.url()}).expect(200)
         seller.api.post(f"{endpoint}/enable").expect(200)
         finish_open_orders(stored, seller, buyer)
+        if stored["data_format"] >= 7:
+            continue_format_7(stored, market, seller, buyer)
         hook = receiver.wait_for(1)
         books.verify(node.admin)
         seller.api.post(f"{endpoint}/disable").expect(200)
@@ -131,55 +171,65 @@ def check_market(release, node):
     releases.output_of("verify", "--admin", node.admin)
 
 
-def format_status(node):
-    return Client(node.admin).get("/admin/format").expect(200)
-
-
+@only_previous
 def test_the_stored_market_works_before_the_gate_opens(release, upgraded_node):
     check_market(release, upgraded_node)
-    assert format_status(upgraded_node)["data_format"] == release.market["data_format"]
-    # Some metrics have samples, and so labels, only after the market has been used.
-    assert_no(compatibility.metric_changes(release.interface["metrics"],
-                                           releases.read_metrics(upgraded_node)))
+    assert_gate_is_shut(release, upgraded_node)
 
 
-def open_gate(node):
-    wait_until(lambda: all(one["program_format"] for one in format_status(node)["nodes"]),
-               "the node has reported its format")
-    releases.output_of("ctl", "--admin", node.admin, "format", "--open")
-    assert node.stop() == 0
-    node.restart()
+def assert_gate_is_shut(release, node):
+    status = releases.format_status(node)
+    formats = {status["data_format"], *(one["directory_format"] for one in status["nodes"])}
+    assert formats == {release.market["data_format"]}
+
+
+@only_previous
+def test_the_books_are_corrected_before_the_gate_opens(release, stopped_node):
+    release.extract("data", stopped_node.directory)
+    node = stopped_node.restart({"payments.comparison_grace_ms": 0})
+    market = Market(node.http, node.admin)
+    seller, operator = market.seller(), market.operator()
+    codes.confirm(seller, "verify_email")
+    sellers.declare(seller)
+    payouts.onboard(seller, "refuses")
+    payouts.earn(seller, market.person())
+    payout = payouts.pay_out(seller, "failed")["id"]
+    operator.post(f"/admin/payouts/{payout}/mark-paid", {}).expect(200)
+
+    def sources_of_differences():
+        compared = operator.post("/admin/books/compare", {}).expect(200)
+        return [one["source_id"] for one in compared["differences"]]
+
+    payouts.wait_for(sources_of_differences, [payout])
+    operator.post("/admin/books/corrections", {"source_id": payout, "currency": "EUR"}).expect(200)
+    payouts.wait_for(sources_of_differences, [])
+    assert_gate_is_shut(release, node)
 
 
 def test_the_stored_market_works_after_the_gate_opens(release, upgraded_node):
     node = upgraded_node
-    open_gate(node)
-    status = format_status(node)
+    wait_until(lambda: all(one["program_format"] for one in releases.format_status(node)["nodes"]),
+               "the node has reported its format")
+    releases.output_of("ctl", "--admin", node.admin, "format", "--open")
+    assert node.stop() == 0
+    status = releases.format_status(node.restart())
     assert status["data_format"] == status["program_format"]
     check_market(release, node)
+    # Some metrics have samples, and so labels, only after the market has been used.
+    assert_no(compatibility.metric_changes(release.interface["metrics"],
+                                           releases.read_metrics(node)))
 
 
 def test_pictures_from_before_webp_are_served_as_jpeg(release, upgraded_node):
-    def sign_in():
-        market = Market(upgraded_node.http, upgraded_node.admin)
-        return ReturningPerson(market, release.market["people"]["seller"])
-
-    def upload(seed):
-        return pictures.upload(seller, pictures.encode(pictures.photograph(seed)))
-
     def format_of(picture):
         return pictures.decode(pictures.download(seller.api, picture, accept="image/webp")).format
 
-    seller = sign_in()
+    market = Market(upgraded_node.http, upgraded_node.admin)
+    seller = ReturningPerson(market, release.market["people"]["seller"])
     [stored] = seller.api.get(f"/v1/listings/{release.market['listing']}").expect(200)["images"]
-    before_gate = upload(2)
-    open_gate(upgraded_node)
-    seller = sign_in()
-    seeds = itertools.count(3)
-    wait_until(lambda: format_of(upload(next(seeds))) == "WEBP", "the node knows the new format",
-               pause=0.2)
     old = "JPEG" if release.market["data_format"] < 7 else "WEBP"
-    assert format_of({"url": f"/v1/media/{stored}"}) == format_of(before_gate) == old
+    assert format_of({"url": f"/v1/media/{stored}"}) == old
+    assert format_of(pictures.upload(seller, pictures.encode(pictures.photograph(20)))) == "WEBP"
 
 
 def test_the_backup_is_restored(release, stopped_node, tmp_path):
@@ -200,7 +250,7 @@ def test_the_routes_are_compatible(release, node, listener):
 
 
 def test_new_fields_of_bodies_do_not_change_fingerprints(node):
-    previous = releases.Release((ROOT / "tests" / "previous_version").read_text()[:7])
+    previous = releases.Release(releases.previous_name())
     old = compatibility.keyed_body_fields(previous.interface["documents"]["public"])
     new = compatibility.keyed_body_fields(releases.read_documents(node)["public"])
     source = (ROOT / "gateway" / "routing" / "idempotency.cpp").read_text()

@@ -35,9 +35,8 @@ def changes_after(compare, recorded, path, value):
 
 
 def test_every_archive_is_small_and_the_previous_version_has_one():
-    previous = (releases.ROOT / "tests" / "previous_version").read_text()
-    assert any(previous.startswith(name) for name in releases.names())
-    assert all(file.stat().st_size < 1_000_000 for file in releases.FOLDER.glob("*.tar.xz"))
+    assert releases.previous_name() in releases.names()
+    assert all(file.stat().st_size < 1_000_000 for file in releases.FOLDER.rglob("*.tar.xz"))
 
 
 @pytest.mark.parametrize("path, value, expected", [
