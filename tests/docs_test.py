@@ -1,6 +1,9 @@
 """The manual agrees with the repository: its links, source paths, quoted tests and quoted code
-exist, each path of a page that another file names exists, and each picture is shown."""
+exist, each path of a page that another file names exists, and each picture is shown.
 
+A generated file counts as missing, so the result is the same before and after any build."""
+
+import fnmatch
 import functools
 import os
 import pathlib
@@ -33,6 +36,12 @@ def files():
 
 
 @functools.cache
+def paths():
+    """Returns the paths of the repository's files and folders."""
+    return {*files(), *(str(folder) for path in files() for folder in pathlib.Path(path).parents)}
+
+
+@functools.cache
 def read(path):
     return (ROOT / path).read_text(encoding="utf-8", errors="replace")
 
@@ -61,7 +70,7 @@ def links(page, text):
 
 def broken_links(page, text):
     return [(page, path, anchor) for path, anchor in links(page, text)
-            if not (ROOT / path).exists() or anchor and anchor not in anchors(read(path))]
+            if path not in paths() or anchor and anchor not in anchors(read(path))]
 
 
 def missing_sources(text):
@@ -70,9 +79,9 @@ def missing_sources(text):
     folders = {path.partition("/")[0] for path in files() if "/" in path}
     words = [word for code in re.findall(r"`([^`]+)`", FENCED.sub("", text))
              for word in code.split()]
-    paths = [re.sub(r"<\w+>", "*", word).rstrip(":/") for word in words
+    named = [re.sub(r"<\w+>", "*", word).rstrip(":/") for word in words
              if "/" in word and word.partition("/")[0] in folders]
-    return [path for path in paths if not any(ROOT.glob(path))]
+    return [path for path in named if path not in paths() and not fnmatch.filter(paths(), path)]
 
 
 def has_test(path, name):
@@ -92,6 +101,10 @@ def test_each_check_finds_a_mistake():
     assert missing_sources("`tests/*.py`, `python3 tests/absent.py`, `a/b`") == ["tests/absent.py"]
     assert has_test("tests/docs_test.py", "test_each_check_finds_a_mistake")
     assert not has_test("tests/docs_test.py", "test_each_check")
+
+
+def test_a_generated_file_counts_as_missing():
+    assert missing_sources("`web/node_modules/`, `web/src/`") == ["web/node_modules"]
 
 
 def test_quotes_in_the_documents_match_the_files():
@@ -117,7 +130,7 @@ def test_quoted_tests_exist():
 def test_paths_of_the_manual_exist_wherever_they_are_named():
     texts = [path for path in files() if "\0" not in read(path)]
     assert [(file, path) for file in texts for path in MANUAL_PATH.findall(read(file))
-            if not (ROOT / path).exists()] == []
+            if path.rstrip("/") not in paths()] == []
 
 
 def test_every_picture_is_shown():
