@@ -10,7 +10,10 @@ These are the kinds of jobs:
 - The shop: its unit tests (web/tests/), and tests/browser/*/test_*.py in Chromium.
 - Simulated clusters: FOLDER/tests/simulation/simulation, with 200 seeds and with the runs of
   tests/simulation/regressions.txt. Each run counts as a test.
-- Broken variants of the product, which the simulation must detect: simulation_breakable.
+- Broken variants of the product, which the simulation must detect: `simulation --broken`.
+
+tests/schedule.py decides when each job starts. A run of all tests writes the time of each job to
+FOLDER/test-results/times.txt.
 
 Each report of a sanitizer counts as a failed test, also if it comes from a program that a test
 started. The thread sanitizer skips tests/simulation/, where everything runs in one thread.
@@ -18,9 +21,8 @@ started. The thread sanitizer skips tests/simulation/, where everything runs in 
 With CI=true, a skipped test counts as failed unless tests/allowed_skips.txt lists it.
 """
 
-import concurrent.futures
 import dataclasses
-import fnmatch
+import itertools
 import os
 import pathlib
 import re
@@ -30,22 +32,33 @@ import sys
 import time
 import xml.etree.ElementTree as tree
 
+import schedule
+
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 PYTHON = str(ROOT / "build" / "python" / "bin" / "python")  # has tests/requirements.txt
+MEASURE = [sys.executable, "-IS", str(ROOT / "tests" / "measure.py")]
 JOB_SECONDS_MAX = 1200
 JOB_SECONDS_MAX_SANITIZED = 3600
-SIMULATED_SEEDS = 200  # on two cores: two to four minutes; `./test sim --seeds N` runs more
+IDLE_JOB_FACTOR = 3  # for these limits: an idle job may wait long for the processor
+# For the same reason, it is mainly processor time that limits a simulated run.
+RUN_PROCESSOR_SECONDS_MAX = 300
+RUN_SECONDS_MAX = 1800
+SIMULATED_SEEDS = 200  # `./test sim --seeds N` runs more
 SIMULATED_SEEDS_SANITIZED = 100  # a run takes ten times as long
-SPLIT_SEEDS = 12  # with splits and merges; `./test sim --splits --seeds 1000` is the full check
-RESIZING_SEEDS = 12  # with automatic splits and merges; the full check has 5,000 seeds
-FEE_SEEDS = 30  # with changing fee rules; the full check has 2,000 seeds
-BUNDLE_SEEDS = 10  # with bundles, discounts and shipping labels; the full check has 2,000 seeds
-EVIDENCE_SEEDS = 10  # with sold listings that change, and photos in disputes
-IMPORT_SEEDS = 6  # with imports of a market that repeat and overlap
-STRAGGLER_SEEDS = 4  # with late syncs and late responses
-FIELD_SEEDS = 12  # with field filters in searches
-SEARCH_AID_SEEDS = 10  # with places, and searches that found nothing
-DEADLINE_SEEDS = 30  # with wrong clocks; the full check has 1,000 seeds
+SEEDS_PER_JOB = 10
+# Further runs: the name, the number of seeds, and the simulator's options.
+SPECIAL_SIMULATIONS = [
+    ("splits", 12, "--splits"),  # the full check has 1,000 seeds
+    ("resizing", 12, "--resizing"),  # the full check has 5,000 seeds
+    ("wrong clocks", 30, "--workloads deadlines"),  # the full check has 1,000 seeds
+    ("field filters", 12, "--workloads fields"),
+    ("search aids", 10, "--workloads search_aids"),
+    ("fees", 30, "--workloads fees"),  # the full check has 2,000 seeds
+    ("bundles and labels", 10, "--workloads bundles,labels"),  # the full check has 2,000 seeds
+    ("evidence", 10, "--workloads evidence"),
+    ("imports", 6, "--splits --workloads imports"),
+    ("stragglers", 4, "--workloads stragglers"),
+]
 # Variants of base/bugs.inc that fail within a few seeds.
 # docs/internals/simulation.md has all of them.
 BROKEN_VARIANTS = {
@@ -64,24 +77,6 @@ BROKEN_SEEDS_MAX = 100
 NOTHING_COLLECTED = 5  # pytest's exit status if no test matches
 CATCH_NOTHING_RUN = (2, 4)  # the exit statuses of Catch2 3 if no test matches, or all are skipped
 ALLOWED_SKIPS = ROOT / "tests" / "allowed_skips.txt"
-# Jobs start in the order of these patterns, longest first, so that no long one runs alone at the
-# end. All other jobs follow.
-LONG_JOBS = ["simulation", "broken variants", "*/test_pages.py", "*/test_shop.py", "runtime_test",
-             "*/test_backup*.py", "actors_test", "*/test_delivery.py", "process/cluster/*",
-             "simulated_cluster_test", "fault_matrix_test", "storage_test", "browser/*"]
-# These mostly wait: with their nodes they use at most a third of a core. Two of them run in the
-# place of one other job, which loads the machine less than that job would.
-WAITING_JOBS = ["*/test_clocks.py", "*/test_cluster_launch.py", "*/test_expiry.py",
-                "*/test_message_drivers.py", "*/test_outages.py", "*/test_retention.py",
-                "*/test_mail_driver.py", "*/test_service.py", "*/test_slow_clients.py",
-                "process/accounting/*", "process/market/*", "process/office/*",
-                "process/accounts/test_erasure.py", "*/test_one_time_codes.py",
-                "process/community/test_deal_thread.py", "process/money/test_books.py",
-                "process/money/test_payout*.py", "process/integration/test_webhooks.py",
-                "process/operations/test_delivery.py", "*/test_websocket_limits.py",
-                "*/test_import_shops.py", "*/test_split_data.py", "*/test_cluster_by_hand.py",
-                "*/test_cluster_live.py", "*/test_cluster_payments.py", "*/test_cluster_roles.py",
-                "*/test_cluster_life.py"]
 
 
 @dataclasses.dataclass
@@ -99,6 +94,7 @@ class Job:
     command: list
     results: pathlib.Path  # XML
     parse: object  # (results text, printed text, exit status) -> Outcome
+    is_idle: bool = False  # has no deadlines, and runs with the lowest priority
 
 
 # -- Catch2 ----------------------------------------------------------------------------------------
@@ -272,55 +268,38 @@ def parse_simulation(_, printed, status):
     return Outcome(passed, failed, 0, printed[-60000:] if failed else "")
 
 
+def simulator_job(name, program, options, output):
+    command = ["prlimit", f"--cpu={RUN_PROCESSOR_SECONDS_MAX}", str(program),
+               "--run-seconds", str(RUN_SECONDS_MAX), *options]
+    return Job(name, command, output / f"{name.replace(' ', '-')}.none", parse_simulation,
+               is_idle=True)
+
+
 def simulation_jobs(folder, sanitizer, name, output):
     program = ROOT / folder / "tests" / "simulation" / "simulation"
     if sanitizer == "thread" or not program.exists():
         return
     if name not in ("", "simulation", "tests/simulation"):
         return
-    seeds = SIMULATED_SEEDS_SANITIZED if sanitizer else SIMULATED_SEEDS
-    command = [str(program), "--seeds", str(seeds), "--jobs", str(os.cpu_count() or 1),
-               "--regressions", str(ROOT / "tests" / "simulation" / "regressions.txt")]
-    yield Job("simulation", command, output / "simulation.none", parse_simulation)
-    command = [str(program), "--splits", "--seeds", str(SPLIT_SEEDS),
-               "--jobs", str(os.cpu_count() or 1)]
-    yield Job("simulated splits", command, output / "splits.none", parse_simulation)
-    command = [str(program), "--resizing", "--seeds", str(RESIZING_SEEDS),
-               "--jobs", str(os.cpu_count() or 1)]
-    yield Job("simulated resizing", command, output / "resizing.none", parse_simulation)
-    command = [str(program), "--workloads", "deadlines", "--seeds", str(DEADLINE_SEEDS),
-               "--jobs", str(os.cpu_count() or 1)]
-    yield Job("simulated wrong clocks", command, output / "deadlines.none", parse_simulation)
-    command = [str(program), "--workloads", "fields", "--seeds", str(FIELD_SEEDS),
-               "--jobs", str(os.cpu_count() or 1)]
-    yield Job("simulated field filters", command, output / "fields.none", parse_simulation)
-    command = [str(program), "--workloads", "search_aids", "--seeds", str(SEARCH_AID_SEEDS),
-               "--jobs", str(os.cpu_count() or 1)]
-    yield Job("simulated search aids", command, output / "search_aids.none", parse_simulation)
-    command = [str(program), "--workloads", "fees", "--seeds", str(FEE_SEEDS),
-               "--jobs", str(os.cpu_count() or 1)]
-    yield Job("simulated fees", command, output / "fees.none", parse_simulation)
-    command = [str(program), "--workloads", "bundles,labels", "--seeds", str(BUNDLE_SEEDS),
-               "--jobs", str(os.cpu_count() or 1)]
-    yield Job("simulated bundles and labels", command, output / "bundles.none", parse_simulation)
-    command = [str(program), "--workloads", "evidence", "--seeds", str(EVIDENCE_SEEDS),
-               "--jobs", str(os.cpu_count() or 1)]
-    yield Job("simulated evidence", command, output / "evidence.none", parse_simulation)
-    command = [str(program), "--splits", "--workloads", "imports", "--seeds", str(IMPORT_SEEDS)]
-    yield Job("simulated imports", command, output / "imports.none", parse_simulation)
-    command = [str(program), "--workloads", "stragglers", "--seeds", str(STRAGGLER_SEEDS)]
-    yield Job("simulated stragglers", command, output / "stragglers.none", parse_simulation)
+    regressions = ["--regressions", str(ROOT / "tests" / "simulation" / "regressions.txt")]
+    yield simulator_job("simulated regressions", program, regressions, output)
+    usual = ("seeds", SIMULATED_SEEDS_SANITIZED if sanitizer else SIMULATED_SEEDS, "")
+    for title, seeds, options in [usual, *SPECIAL_SIMULATIONS]:
+        for first in range(1, seeds + 1, SEEDS_PER_JOB):
+            last = min(seeds, first + SEEDS_PER_JOB - 1)
+            chosen = [*options.split(), "--from", str(first), "--seeds", str(last - first + 1)]
+            yield simulator_job(f"simulated {title} {first}-{last}", program, chosen, output)
 
 
 def broken_jobs(folder, sanitizer, name, output):
     """Checks that the simulation finds bugs: each of these broken variants must fail within
     BROKEN_SEEDS_MAX seeds. Then it counts as passed."""
-    program = ROOT / folder / "tests" / "simulation" / "simulation_breakable"
+    program = ROOT / folder / "tests" / "simulation" / "simulation"
     if sanitizer or not program.exists() or name not in ("", "broken", "simulation"):
         return
-    for group, variants in BROKEN_VARIANTS.items():
-        command = [str(program), "--broken", ",".join(variants), "--seeds", str(BROKEN_SEEDS_MAX)]
-        yield Job(f"broken {group}", command, output / f"broken-{group}.none", parse_simulation)
+    for variant in itertools.chain(*BROKEN_VARIANTS.values()):
+        options = ["--broken", variant, "--seeds", str(BROKEN_SEEDS_MAX)]
+        yield simulator_job(f"broken {variant}", program, options, output)
 
 
 # -- skipped tests ---------------------------------------------------------------------------------
@@ -361,14 +340,19 @@ def test_environment(folder, sanitizer, output):
 
 
 def run(job, environment):
+    """Returns the outcome of the job and its times."""
     started = time.monotonic()
     is_sanitized = environment.get("RESALEHUB_SANITIZE")
+    seconds_max = JOB_SECONDS_MAX_SANITIZED if is_sanitized else JOB_SECONDS_MAX
     job.results.unlink(missing_ok=True)
+    measured = job.results.with_suffix(".time")
+    measured.write_text("0")
+    command = [*MEASURE, str(measured), "idle" if job.is_idle else "normal", *job.command]
     with open(job.results.with_suffix(".log"), "w+", errors="replace") as printed:
-        process = subprocess.Popen(job.command, cwd=ROOT, env=environment, stdout=printed,
+        process = subprocess.Popen(command, cwd=ROOT, env=environment, stdout=printed,
                                    stderr=subprocess.STDOUT, start_new_session=True)
         try:
-            status = process.wait(JOB_SECONDS_MAX_SANITIZED if is_sanitized else JOB_SECONDS_MAX)
+            status = process.wait(seconds_max * (IDLE_JOB_FACTOR if job.is_idle else 1))
         except subprocess.TimeoutExpired:
             status = "timeout"
         finally:
@@ -379,7 +363,7 @@ def run(job, environment):
     outcome = job.parse(results, text, status)
     if environment.get("CI") == "true":
         fail_unlisted_skips(job, outcome, allowed_skips(ALLOWED_SKIPS.read_text()))
-    return outcome, time.monotonic() - started
+    return outcome, schedule.Times(time.monotonic() - started, float(measured.read_text() or 0))
 
 
 def end_group(process):
@@ -396,45 +380,24 @@ def sanitizer_reports(output):
             for file in sorted(output.glob("sanitizer.*"))]
 
 
-def position_in(patterns, job):
-    """Returns the index of the first pattern that matches the job, or the number of patterns."""
-    return next((index for index, pattern in enumerate(patterns)
-                 if fnmatch.fnmatch(job.name, pattern)), len(patterns))
-
-
-def cores_of(job, environment):
-    """With a sanitizer, no job mostly waits."""
-    is_waiting = position_in(WAITING_JOBS, job) < len(WAITING_JOBS)
-    return 0.5 if is_waiting and not environment.get("RESALEHUB_SANITIZE") else 1
-
-
-def run_in_parallel(jobs, environment, cores):
-    """Starts each job as soon as it fits on the cores. Yields job, outcome and seconds of each."""
-    queued = sorted(jobs, key=lambda job: position_in(LONG_JOBS, job))
-    running = {}
-    with concurrent.futures.ThreadPoolExecutor(2 * cores) as workers:
-        while queued or running:
-            for job in list(queued):
-                if sum(cores_of(one, environment) for one in [job, *running.values()]) <= cores:
-                    queued.remove(job)
-                    running[workers.submit(run, job, environment)] = job
-            ended = next(concurrent.futures.as_completed(running))
-            yield running.pop(ended), *ended.result()
-
-
 def run_all(jobs, environment, total):
-    """Runs the jobs, prints their outcomes and adds them to `total`."""
-    for job, outcome, seconds in run_in_parallel(jobs, environment, os.cpu_count() or 1):
+    """Runs the jobs, prints their outcomes and adds them to `total`. Returns the times by name."""
+    queue = schedule.Queue(jobs, schedule.read_times(schedule.RECORDED.read_text()),
+                           len(os.sched_getaffinity(0)), bool(environment["RESALEHUB_SANITIZE"]))
+    times = {}
+    for job, (outcome, used) in queue.run(lambda job: run(job, environment)):
+        times[job.name] = used
         total.passed += outcome.passed
         total.failed += outcome.failed
         total.skipped += outcome.skipped
         if outcome.passed + outcome.failed + outcome.skipped == 0:
             continue
         print(f"{'FAILED' if outcome.failed else 'ok':7}{job.name}: "
-              f"{outcome.passed} passed, {outcome.failed} failed, {seconds:.1f} s")
+              f"{outcome.passed} passed, {outcome.failed} failed, {used.wall:.1f} s")
         if outcome.report:
             print(outcome.report.rstrip(), end="\n\n")
         sys.stdout.flush()
+    return times
 
 
 def main(folder, sanitizer, name):
@@ -444,11 +407,12 @@ def main(folder, sanitizer, name):
         old.unlink()
     total = Outcome()
     environment = test_environment(folder, sanitizer, output)
-    # The simulation keeps all cores busy. Real processes have deadlines, so they run afterwards.
-    run_all([*simulation_jobs(folder, sanitizer, name, output),
-             *broken_jobs(folder, sanitizer, name, output)], environment, total)
-    run_all([*pytest_jobs(sanitizer, name, output), *catch_jobs(folder, sanitizer, name, output),
-             *shop_jobs(sanitizer, name, output)], environment, total)
+    times = run_all([*pytest_jobs(sanitizer, name, output), *shop_jobs(sanitizer, name, output),
+                     *catch_jobs(folder, sanitizer, name, output),
+                     *simulation_jobs(folder, sanitizer, name, output),
+                     *broken_jobs(folder, sanitizer, name, output)], environment, total)
+    if not name:
+        (output / "times.txt").write_text(schedule.format_times(times))
     for report in sanitizer_reports(output):
         total.failed += 1
         print(report, end="\n\n")

@@ -1,9 +1,7 @@
 """Tests of tests/runner.py, which runs and counts the tests for ./test."""
 
-import fnmatch
 import pathlib
 import sys
-import threading
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
 import runner  # noqa: E402
@@ -86,10 +84,11 @@ def test_a_simulation_without_totals_or_with_a_late_error_is_a_failure():
 
 def test_broken_variants_run_where_the_program_supports_them(tmp_path):
     assert list(runner.broken_jobs(tmp_path, "", "", tmp_path)) == []
-    program = tmp_path / "tests" / "simulation" / "simulation_breakable"
+    program = tmp_path / "tests" / "simulation" / "simulation"
     program.parent.mkdir(parents=True)
     program.touch()
-    assert len(list(runner.broken_jobs(tmp_path, "", "", tmp_path))) == len(runner.BROKEN_VARIANTS)
+    jobs = list(runner.broken_jobs(tmp_path, "", "", tmp_path))
+    assert [job.command[-3] for job in jobs] == sum(runner.BROKEN_VARIANTS.values(), [])
     assert list(runner.broken_jobs(tmp_path, "", "money", tmp_path)) == []
     assert list(runner.broken_jobs(tmp_path, "address", "", tmp_path)) == []
     table = (runner.ROOT / "base" / "bugs.inc").read_text()
@@ -103,10 +102,23 @@ def test_nothing_is_simulated_without_a_simulation_program(tmp_path):
     program.parent.mkdir(parents=True)
     program.touch()
     assert list(runner.simulation_jobs(tmp_path, "", "money", tmp_path)) == []
-    [usual, *_] = runner.simulation_jobs(tmp_path, "", "", tmp_path)
-    assert str(runner.SIMULATED_SEEDS) in usual.command
-    [sanitized, *_] = runner.simulation_jobs(tmp_path, "address", "", tmp_path)
-    assert str(runner.SIMULATED_SEEDS_SANITIZED) in sanitized.command
+
+
+def test_small_idle_jobs_simulate_each_seed_once(tmp_path):
+    program = tmp_path / "tests" / "simulation" / "simulation"
+    program.parent.mkdir(parents=True)
+    program.touch()
+    for sanitizer, usual in ("", 200), ("address", 100):
+        regressions, *jobs = runner.simulation_jobs(tmp_path, sanitizer, "", tmp_path)
+        assert "--regressions" in regressions.command
+        assert all(job.is_idle for job in jobs) and len({job.results for job in jobs}) == len(jobs)
+        seeds = {}
+        for job in jobs:
+            *options, _, first, _, count = job.command[job.command.index("--run-seconds") + 2:]
+            seeds.setdefault(" ".join(options), []).extend(
+                range(int(first), int(first) + int(count)))
+        assert seeds == {options: list(range(1, count + 1))
+                         for _, count, options in [("", usual, ""), *runner.SPECIAL_SIMULATIONS]}
 
 
 def test_the_thread_sanitizer_skips_only_the_simulation(tmp_path):
@@ -120,12 +132,7 @@ def test_the_thread_sanitizer_skips_only_the_simulation(tmp_path):
                 for job in kind(tmp_path, sanitizer, "", tmp_path)]
 
     assert names("thread") == ["storage_test"]
-    assert names("address") == ["simulation", "simulated splits", "simulated resizing",
-                                "simulated wrong clocks", "simulated field filters",
-                                "simulated search aids", "simulated fees",
-                                "simulated bundles and labels", "simulated evidence",
-                                "simulated imports", "simulated stragglers", "kit_test",
-                                "storage_test"]
+    assert {"simulated seeds 1-10", "kit_test", "storage_test"} < set(names("address"))
 
 
 def test_a_name_selects_a_component_or_matching_cases_tags_and_files():
@@ -206,31 +213,3 @@ def test_a_name_selects_python_files_by_file_or_folder_and_else_tests_by_words(t
     assert buying in whole_files("browser") and coupons not in whole_files("browser")
     assert {tuple(job.command[-2:]) for job in runner.pytest_jobs("", "open gate", tmp_path)} == {
         ("-k", "open and gate")}
-
-
-def test_long_jobs_start_first_and_two_waiting_jobs_share_a_core(monkeypatch):
-    waiting = ["process/trade/test_expiry.py", "process/operations/test_service.py"]
-    both_run, running, beside = threading.Barrier(2, timeout=30), set(), {}
-
-    def run(job, environment):
-        beside[job.name] = set(running)
-        running.add(job.name)
-        if job.name in waiting:
-            both_run.wait()
-        running.remove(job.name)
-        return runner.Outcome(passed=1), 0
-
-    monkeypatch.setattr(runner, "run", run)
-    names = ["base_test", *waiting, "actors_test", "browser/shop/test_pages.py"]
-    jobs = [runner.Job(name, [], None, None) for name in names]
-    ended = [job.name for job, _, _ in runner.run_in_parallel(jobs, {}, cores=1)]
-    assert ended[:3] == ["browser/shop/test_pages.py", "actors_test", "base_test"]
-    assert sorted(ended[3:]) == sorted(waiting)
-    assert not any(beside[name] for name in ended[:3])
-    assert runner.cores_of(jobs[1], {"RESALEHUB_SANITIZE": "address"}) == 1
-
-
-def test_each_pattern_for_python_jobs_matches_one(tmp_path):
-    names = [job.name for job in runner.pytest_jobs("", "", tmp_path)]
-    for pattern in runner.LONG_JOBS + runner.WAITING_JOBS:
-        assert "/" not in pattern or fnmatch.filter(names, pattern), pattern
