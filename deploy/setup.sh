@@ -201,18 +201,16 @@ configure() {
     { tail -n 30 "$folder/configure.log" >&2; fail "cmake failed; see $folder/configure.log"; }
 }
 
-# compile FOLDER TARGET: runs ninja. If another script is building in the folder, waits for it.
+# compile FOLDER TARGET: runs ninja, and shows its progress. If another script is building in the
+# folder, waits for it.
 compile() {
-  local folder=$1 target=$2 quiet=()
+  local folder=$1 target=$2
   exec 9>"$folder/compile.lock"
   flock 9
-  [ -f "$folder/.ninja_deps" ] ||
-    print_step "building $target in $folder (the first time this takes several minutes)"
-  [ -t 2 ] || quiet=(--quiet)
   # With the base folder, other checkouts on this machine use the same entries of the cache. Without
   # CCACHE_SLOPPINESS, ccache skips the units that use a precompiled header.
   CCACHE_BASEDIR=$PWD CCACHE_SLOPPINESS=pch_defines,time_macros \
-    ninja -C "$folder" -j "$(nproc)" "${quiet[@]}" "$target" >&2 || fail "the build failed"
+    /usr/bin/python3 deploy/build_progress.py "$folder" "$target" || fail "the build failed"
   exec 9>&-
 }
 

@@ -19,7 +19,8 @@ def run_on(tmp_path):
     without packages. It returns the ended process and the calls of apt-get and cmake."""
     for folder in "deploy", "bin":
         (tmp_path / folder).mkdir()
-    for name in "run", "test", "deploy/setup.sh":
+    for name in "run", "test", "deploy/setup.sh", "deploy/build_progress.py", \
+                "deploy/build_times.txt":
         shutil.copy(ROOT / name, tmp_path / name)
     calls = tmp_path / "calls"
     calls.touch()

@@ -28,7 +28,7 @@ build_fuzzers() {
   mkdir -p $folder
   # llvm-N has the program that puts source lines into a sanitizer's report.
   install_missing "clang-$version" "libclang-rt-$version-dev" "llvm-$version" g++ cmake ninja-build \
-    ccache "$BOOST_PACKAGE" nlohmann-json3-dev libsodium-dev libutf8proc-dev
+    ccache python3 "$BOOST_PACKAGE" nlohmann-json3-dev libsodium-dev libutf8proc-dev
   read -ra cargo_packages <<<"$CARGO_PACKAGES"
   has_new_cargo || install_missing "${cargo_packages[@]}"
   [ "${CI:-}" != true ] || options+=(-DCMAKE_COMPILE_WARNING_AS_ERROR=ON)
