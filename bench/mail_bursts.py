@@ -35,6 +35,7 @@ PAUSES_S = (0.7, 3, 12)
 CODE_S_MAX = 2
 ARRIVAL_S_MAX = 120
 NOBODY = 65534
+OPTIONS = {"auth.argon2_queue": 10_000, "orders.hold_until_completed": "false"}
 
 POSTFIX_MAIN = """
 compatibility_level = 3.6
@@ -137,7 +138,7 @@ def measure(name: str, server: Server) -> bool:
 
         wait_until(is_there, f"{count} mails with {text} arrive", ARRIVAL_S_MAX, pause=0.01)
 
-    with Node(server.options) as node:
+    with Node(OPTIONS | server.options) as node:
         seller, buyer = seller_of(node, "email"), seller_of(node, "inbox")
         listing = seller.sell(quantity=BURSTS * MAILS_PER_BURST)
         for burst, pause_s in zip(range(1, BURSTS + 1), itertools.cycle(PAUSES_S)):

@@ -33,6 +33,7 @@ PHONE = {"viewport": {"width": 390, "height": 844}, "device_scale_factor": 3, "i
 BYTES_PER_S = 1_600_000 / 8
 NETWORK = {"offline": False, "latency": 150, "downloadThroughput": BYTES_PER_S,
            "uploadThroughput": BYTES_PER_S}
+OPTIONS = {"auth.argon2_queue": 10_000, "orders.hold_until_completed": "false"}
 ROUNDS = 5
 Rows = list[tuple[str, float, float | None]]
 FRONT_PAGE_LISTINGS = 24
@@ -140,7 +141,7 @@ def main() -> int:
             executable_path=ROOT / "tests/browser/chromium.sh",
             env=os.environ | {"CHROMIUM": shutil.which("chromium")})
         for name in names:
-            with Node() as node:
+            with Node(OPTIONS) as node:
                 rows = MEASUREMENTS[name](browser, Market(node.http, node.admin))
             for sentence, seconds, limit in rows:
                 holds = limit is None or seconds <= limit

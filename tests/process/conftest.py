@@ -10,6 +10,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 from harness import books, surroundings  # noqa: E402
 from harness.document import check_every_response, document_of  # noqa: E402
 from harness.node import Node  # noqa: E402
+from harness.shims import ShiftedClock  # noqa: E402
 from harness.story import Market  # noqa: E402
 
 surroundings.reset()
@@ -23,9 +24,18 @@ def pytest_runtest_call():
 
 
 @pytest.fixture(scope="module")
+def clock():
+    with ShiftedClock() as shifted:
+        yield shifted
+
+
+@pytest.fixture(scope="module")
 def node(request):
-    """A node for all tests of the file, started with the file's OPTIONS."""
-    with Node(getattr(request.module, "OPTIONS", None)) as running:
+    """A node for all tests of the file, started with the file's OPTIONS. It follows `clock` if the
+    file sets HAS_SHIFTED_CLOCK."""
+    is_shifted = getattr(request.module, "HAS_SHIFTED_CLOCK", False)
+    clock = request.getfixturevalue("clock") if is_shifted else None
+    with Node(getattr(request.module, "OPTIONS", None), clock=clock) as running:
         yield running
 
 

@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 
 from harness.erasure import PROMPT_DELETION, wait_until_erased
 from harness.node import Node
+from harness.shims import ShiftedClock
 from harness.story import Market
 
 
@@ -36,7 +37,7 @@ def test_a_buyer_exports_their_data_and_reconsiders_a_deletion(market, browse):
 
 
 def test_a_deleted_person_is_signed_out_and_anonymous_to_others(browse):
-    with Node(PROMPT_DELETION | {"cluster.partitions": 4}) as node:
+    with Node(PROMPT_DELETION | {"cluster.partitions": 4}, clock=ShiftedClock()) as node:
         market = Market(node.http, node.admin)
         buyer, seller = market.person("Bea"), market.seller()
         room = buyer.open_room(seller.sell())

@@ -1,16 +1,8 @@
 """Staff find people, orders, payouts and coupons in the lists."""
 
-import pytest
 from harness import payouts
-from harness.node import Node
 from playwright.sync_api import expect
 from shop.shop_steps import PHONE, button, field, heading, link
-
-
-@pytest.fixture(scope="module")
-def node():
-    with Node({"orders.hold_until_completed": "false"}) as running:
-        yield running
 
 
 def search(page, text):

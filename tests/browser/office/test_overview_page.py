@@ -1,8 +1,18 @@
 """The owner reads the overview, and goes from a figure to an order."""
 
+import pytest
+from harness.node import Node
+from harness.shims import ShiftedClock
 from harness.story import euros
 from playwright.sync_api import expect
 from shop.shop_steps import heading, link
+
+
+@pytest.fixture(scope="module")
+def node():
+    """No month ends between a sale and the look at its figures."""
+    with ShiftedClock("2026-01-15T10:00Z") as clock, Node(environment=clock.environment) as running:
+        yield running
 
 
 def card(page, name):

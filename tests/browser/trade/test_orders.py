@@ -54,6 +54,9 @@ def test_buy_ship_receive_and_review_the_payout(browse, market):
     expect(fact(seller, "You earn")).to_have_text("€40.50")
 
     seller.goto("/sell/payouts")
+    expect(fact(seller, "Pending")).to_have_text("€40.50")
+    expect(seller.get_by_text("when the buyer’s return period ends")).to_be_visible()
+    take_step(buyer, "Everything is fine")
     expect(fact(seller, "Available")).to_have_text("€40.50")
     seller.get_by_role("button", name="Country of your residence").click()
     seller.get_by_role("option", name="Finland").click()
@@ -87,21 +90,19 @@ def test_buy_return_and_refund(browse, market):
     expect(button(buyer, "Buy now · €45.00")).to_be_enabled()
 
 
-def test_the_buyer_releases_held_money_after_a_refund_of_one_piece(browse):
-    with Node({"orders.hold_until_completed": "true"}) as node:
-        market = Market(node.http, node.admin)
-        sam, ada = market.seller("Sam"), market.person("Ada")
-        order = ada.receive(sam.ship(ada.buy(sam.sell(quantity=3), 3)))
-        buyer, seller = browse(ada), browse(sam)
-        for page in buyer, seller:
-            page.goto(f"/orders/{order['id']}")
-        expect(seller.get_by_text("We keep the money until the return period ends")).to_be_visible()
-        take_step(seller, "Give a refund", {"Blue bicycle": "1"}, choice="Items")
-        expect(buyer.get_by_text("€45.00 (by the seller)")).to_be_visible()
-        wait_for(lambda: balance(sam), (8100, 0, 0))
-        take_step(buyer, "Everything is fine")
-        expect(heading(seller, "Completed")).to_be_visible()
-        wait_for(lambda: balance(sam), (0, 0, 8100))
+def test_the_buyer_releases_held_money_after_a_refund_of_one_piece(browse, market):
+    sam, ada = market.seller("Sam"), market.person("Ada")
+    order = ada.receive(sam.ship(ada.buy(sam.sell(quantity=3), 3)))
+    buyer, seller = browse(ada), browse(sam)
+    for page in buyer, seller:
+        page.goto(f"/orders/{order['id']}")
+    expect(seller.get_by_text("We keep the money until the return period ends")).to_be_visible()
+    take_step(seller, "Give a refund", {"Blue bicycle": "1"}, choice="Items")
+    expect(buyer.get_by_text("€45.00 (by the seller)")).to_be_visible()
+    wait_for(lambda: balance(sam), (8100, 0, 0))
+    take_step(buyer, "Everything is fine")
+    expect(heading(seller, "Completed")).to_be_visible()
+    wait_for(lambda: balance(sam), (0, 0, 8100))
 
 
 def photo_file(seed):

@@ -37,7 +37,7 @@ def trade_at_random(books, seller, draw):
 def books():
     clock = ShiftedClock(invoices.START)
     options = invoices.OPTIONS | PROMPT_DELETION | {"cluster.partitions": 4}
-    with Node(options, clock.environment) as node:
+    with Node(options, clock=clock) as node:
         books = invoices.InvoicedMarket(node, clock)
         books.other = books.keep(books.market.seller("Otto"))
         books.trade_in_january()

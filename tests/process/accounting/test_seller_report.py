@@ -17,7 +17,7 @@ from harness.waiting import wait_until
 TAX = "/v1/me/seller/tax"
 REPORT = "/v1/admin/tax-report"
 TAX_NUMBER = "86095742719"
-OPTIONS = ShiftedClock.TRUSTED | PROMPT_DELETION | {"limits.request_deadline_ms": 1500}
+OPTIONS = ShiftedClock.TRUSTED | PROMPT_DELETION
 
 
 def individual(name):
@@ -55,7 +55,7 @@ def start_market(start_node):
     """Returns the node, its market with a fee of 1.00 for each sale, and a function that moves the
     clock and signs people in again."""
     clock = ShiftedClock("2025-12-30T10:00Z")
-    node = start_node(OPTIONS, environment=clock.environment)
+    node = start_node(OPTIONS, clock=clock)
     change_market(node, fees=[{"payer": "seller", "currency": "EUR", "fixed": 100}])
 
     def move_clock(moment, *people):

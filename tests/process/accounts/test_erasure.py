@@ -114,7 +114,8 @@ def purge(cluster):
 
 def test_no_file_of_any_node_has_a_canary_after_a_deletion_and_a_purge(figure):
     small_buffers = {"storage.log_write_buffer_bytes": 65_536}  # so that files are recycled
-    with Cluster(3, PROMPT_DELETION | small_buffers, partitions=4) as cluster:
+    short_pause = {"limits.request_deadline_ms": 4000}  # an erasure waits this long
+    with Cluster(3, PROMPT_DELETION | short_pause | small_buffers, partitions=4) as cluster:
         cluster.wait_until_fully_replicated()
         leaving, staying = join(cluster[0].market()), join(cluster[1].market())
         choose_rare_time_zone(leaving)
@@ -180,7 +181,8 @@ def test_a_deletion_is_refused_while_money_is_open_and_can_be_cancelled(seller, 
 
 
 def test_erasures_are_applied_again_after_a_restore_and_purged_unasked(start_node, tmp_path):
-    node = start_node(PROMPT_DELETION | {"cluster.partitions": 4, "storage.purge_interval_ms": 500})
+    node = start_node(PROMPT_DELETION | {"cluster.partitions": 4, "storage.purge_interval_ms": 500},
+                      clock=ShiftedClock())
     market = Market(node.http, node.admin)
     person = join(market)
     node.stop()

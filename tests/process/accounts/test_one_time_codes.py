@@ -171,7 +171,7 @@ def test_one_account_gets_a_phone_that_several_verify_at_once(market):
 
 
 def test_a_deletion_frees_the_phone(start_node):
-    node = start_node({"accounts.deletion_grace_ms": 0, "limits.request_deadline_ms": 1000})
+    node = start_node({"accounts.deletion_grace_ms": 0}, clock=ShiftedClock())
     market, phone = Market(node.http, node.admin), fresh_phone()
     person = market.person()
     confirm(person, "change_phone", phone=phone)

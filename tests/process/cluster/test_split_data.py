@@ -4,6 +4,7 @@ from harness import books
 from harness.client import Client
 from harness.erasure import PROMPT_DELETION, export, wait_until_erased
 from harness.node import run_program
+from harness.shims import ShiftedClock
 from harness.story import Market
 from harness.waiting import wait_until
 from operations.test_backup import OPTIONS, Backups
@@ -45,7 +46,7 @@ def test_a_consumer_gets_the_events_of_a_moved_entity_in_order(start_node):
 
 
 def test_a_moved_account_is_exported_restored_and_erased(start_node, tmp_path):
-    node = start_node(OPTIONS | PROMPT_DELETION | {"cluster.partitions": 2})
+    node = start_node(OPTIONS | PROMPT_DELETION | {"cluster.partitions": 2}, clock=ShiftedClock())
     market = Market(node.http, node.admin)
     leaving, staying = join_in_partition(market, 1), join(market)
     use_account(leaving)

@@ -7,6 +7,7 @@ from harness.story import euros
 from harness.waiting import wait_until
 
 OPTIONS = PROMPT_DELETION | {"cluster.partitions": 4}
+HAS_SHIFTED_CLOCK = True
 
 
 def make_offer(buyer, listing, amount=4000):

@@ -17,7 +17,7 @@ import tempfile
 
 from harness import books
 from harness.document import admin_addresses
-from harness.node import Node, binary, clean_environment, options_for
+from harness.node import TEST_OPTIONS, Node, binary, clean_environment
 from harness.connections import HttpConnection
 from harness.story import Market
 from harness.waiting import TIMEOUT_FACTOR, wait_until
@@ -146,7 +146,7 @@ class Cluster:
 
     def __init__(self, nodes=3, options=None, partitions=16, program=None):
         self.program = program or binary()
-        self.test_options = options_for(self.program)
+        self.test_options = TEST_OPTIONS
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="resalehub-test-"))
         self.dir = self.folder / "cluster"
         self.base = reserve_ports()

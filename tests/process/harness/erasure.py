@@ -4,19 +4,26 @@ import io
 import secrets
 import zipfile
 
+from harness import books
 from harness.waiting import wait_until
 
-# An erasure waits for the requests that were running when it started.
-PROMPT_DELETION = {"accounts.deletion_grace_ms": 0, "limits.request_deadline_ms": 4000}
+PROMPT_DELETION = {"accounts.deletion_grace_ms": 0}
 
 
 def wait_until_erased(market, user_id):
+    """An erasure pauses until the requests that were running at its start have passed their
+    deadline. If the node has a shifted clock, this moves it through that pause."""
     operator = market.operator()
+    clock = getattr(books.nodes[market.http][0], "clock", None)
+    steps_s = [2] * 12  # less than clock.skew_max_ms in all, so the node sees no jump
 
     def is_erased():
         listed = operator.get("/admin/erasures")
-        return listed.status == 200 and any(
-            one["user_id"] == user_id and one["status"] == "erased" for one in listed.json["data"])
+        erasures = listed.json["data"] if listed.status == 200 else []
+        statuses = [one["status"] for one in erasures if one["user_id"] == user_id]
+        if clock and steps_s and "erasing" in statuses:
+            clock.advance(steps_s.pop())
+        return "erased" in statuses
 
     wait_until(is_erased, "the account is erased", 60, 0.2)
     operator.close()

@@ -1,7 +1,6 @@
 """Starts, stops, kills and restarts one real node in a temporary directory."""
 
 import atexit
-import functools
 import os
 import pathlib
 import random
@@ -20,7 +19,8 @@ from harness.waiting import TIMEOUT_FACTOR, wait_until
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 SECRETS = (".token", ".password", "secret")  # endings of options that no flag may contain
 
-# Many users with the same address, and cheap password hashes: makes tests fast.
+# Rate limits for many users with the same address, and cheap password hashes. All other options
+# keep their defaults, so that tests see the market that an owner gets.
 TEST_OPTIONS = {
     "limits.signup_per_min": 1_000_000,
     "limits.login_per_min": 1_000_000,
@@ -33,11 +33,8 @@ TEST_OPTIONS = {
     "limits.connections_per_s": 100_000,
     "auth.argon2_memory_bytes": 8_192,
     "auth.argon2_passes": 1,
-    "auth.argon2_queue": 10_000,
     "cluster.partitions": 8,  # so that requests cross partitions, whatever the machine has
 }
-# Earlier releases refuse these. A test of payouts need not wait for the end of the return period.
-NEWER_TEST_OPTIONS = {"orders.hold_until_completed": "false"}
 
 
 def binary():
@@ -71,22 +68,15 @@ def run_program(*words, seconds=20, environment=None):
     return ended.returncode, ended.stdout, ended.stderr
 
 
-@functools.cache
-def options_for(program):
-    """Returns those test options that the program knows."""
-    known = subprocess.run([program, "serve", "--help"], capture_output=True, text=True,
-                           timeout=20 * TIMEOUT_FACTOR, env=clean_environment()).stdout
-    return TEST_OPTIONS | {name: value for name, value in NEWER_TEST_OPTIONS.items()
-                           if f"--{name}" in known}
-
-
 class Node:
-    """A node. `options` are those of `resalehub serve`, by name; `environment` adds variables."""
+    """A node. `options` are those of `resalehub serve`, by name; `environment` adds variables.
+    `clock` is a ShiftedClock, which the harness may move on in place of a wait."""
 
-    def __init__(self, options=None, environment=None, program=None):
+    def __init__(self, options=None, environment=None, program=None, clock=None):
         self.program = program or binary()
-        self.options = options_for(self.program) | {"links.port": 0} | (options or {})
-        self.environment = environment or {}
+        self.options = TEST_OPTIONS | {"links.port": 0} | (options or {})
+        self.clock = clock
+        self.environment = (clock.environment if clock else {}) | (environment or {})
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix="resalehub-test-"))
         self.data = self.directory / "data"
         self.log = self.directory / "log"

@@ -98,5 +98,9 @@ class ShiftedClock(Shim):
             moment = datetime.datetime.fromisoformat(moment)
         self.set_word(math.ceil(moment.timestamp() - time.time()))
 
+    def now(self):
+        """Returns the node's time in seconds since 1970."""
+        return time.time() + self.word()
+
     def advance(self, seconds):
         self.set_word(self.word() + seconds)

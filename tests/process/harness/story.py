@@ -1,6 +1,7 @@
 """Users of the marketplace: each method is one call of the API, which must succeed."""
 
 import uuid
+import weakref
 
 from harness.client import Client, RetryingClient, fresh_key
 from harness.live import Live
@@ -31,6 +32,7 @@ class Market:
     def __init__(self, http, admin=None):
         self.http = http
         self.admin = admin
+        self.people = weakref.WeakValueDictionary()  # those who have signed in here, by id
 
     def visitor(self):
         """Returns a client without an account."""
@@ -93,6 +95,7 @@ class Person:
         self.session = session
         self.id = session["user"]["id"]
         self.api.token = session["access_token"]
+        self.market.people[self.id] = self
 
     def log_in(self):
         """Opens another session of the same user. Returns it with a client of its own."""
@@ -185,6 +188,10 @@ class Person:
 
     def receive(self, order):
         return self.api.post(f"/v1/orders/{order['id']}/confirm-receipt").expect(200)
+
+    def complete(self, order):
+        """Gives up the return period of a received order, which releases the seller's earning."""
+        return self.api.post(f"/v1/orders/{order['id']}/waive-return").expect(200)
 
     def review(self, order, rating=5, text="Fine."):
         return self.api.post_with_key(f"/v1/orders/{order['id']}/reviews",

@@ -11,9 +11,9 @@ OPTIONS = {"cluster.partitions": 4, "payouts.interval_ms": 7_776_000_000,
 
 
 def sell(seller, buyer, method):
-    """Sells something for 100.00 that the buyer receives. Returns the payment."""
+    """Sells something for 100.00 that the buyer receives and keeps. Returns the payment."""
     checkout = buyer.pay(buyer.check_out(seller.sell(price=euros(10_000))), method)
-    buyer.receive(seller.ship(checkout))
+    buyer.complete(buyer.receive(seller.ship(checkout)))
     return read_payment(buyer, checkout["payment_id"])
 
 

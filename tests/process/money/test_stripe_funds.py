@@ -9,15 +9,8 @@ from harness.books import verify
 from harness.fake_stripe import FakeStripe
 from harness.fake_stripe.steps import attention, onboard, status_of
 from harness.node import Node
-from harness.payouts import balance, earn, pay_out, payouts, wait_for
-from harness.shims import ShiftedClock
+from harness.payouts import balance, deliver, earn, pay_out, payouts, wait_for
 from harness.story import Market, bicycle, euros
-
-
-@pytest.fixture(scope="module")
-def clock():
-    with ShiftedClock() as shifted:
-        yield shifted
 
 
 @pytest.fixture
@@ -30,8 +23,7 @@ def stripe(clock):
 @pytest.fixture
 def market(stripe, clock):
     """A node would otherwise distrust the jumps of its clock, and hold all money for a day."""
-    options = {"cluster.partitions": 2, "orders.hold_until_completed": "auto",
-               "clock.jump_hold_ms": 0}
+    options = {"cluster.partitions": 2, "clock.jump_hold_ms": 0}
     with Node(stripe.node_options() | options, clock.environment) as node:
         stripe.deliver_to(node.http)
         yield Market(node.http, node.admin)
@@ -49,10 +41,6 @@ def act(person, order, action, body=None):
     return person.api.post(f"/v1/orders/{order}/{action}", body).expect(200)
 
 
-def earn_at_once(seller, buyer, price=10_000):
-    act(buyer, earn(seller, buyer, price), "waive-return")
-
-
 def books_in_euros(stripe):
     [shown] = stripe.check_books()["currencies"]
     return shown
@@ -60,7 +48,7 @@ def books_in_euros(stripe):
 
 def test_a_payout_waits_until_the_money_is_available(stripe, market, seller, buyer):
     onboard(stripe, seller)
-    earn_at_once(seller, buyer)
+    earn(seller, buyer)
     pay_out(seller, "pending")
     wait_for(lambda: payouts(seller)[0]["waits_until"] is not None, True)
     assert stripe.find("transfer") == []
@@ -73,7 +61,7 @@ def test_a_payout_waits_until_the_money_is_available(stripe, market, seller, buy
 def test_a_seller_abroad_gets_what_has_arrived_in_whole_forints(stripe, market, seller, buyer):
     stripe.top_up(20_000)
     account = onboard(stripe, seller, "HU")
-    earn_at_once(seller, buyer, 10_010)
+    earn(seller, buyer, 10_010)
     pay_out(seller, "processing")
     verify(market.admin)
     arrived = stripe.funds("pending", "huf", account["id"])
@@ -87,7 +75,7 @@ def test_money_below_the_smallest_payout_goes_with_the_next(stripe, market, sell
     stripe.top_up(20_000)
     account = onboard(stripe, seller, "SE")
     for status in "kept", "processing":  # each is about 12 SEK, and the minimum is 20
-        earn_at_once(seller, buyer, 120)
+        earn(seller, buyer, 120)
         pay_out(seller, status)
     pass_days(stripe, market, 1.1)
     wait_for(lambda: len(stripe.find("payout")), 1)
@@ -100,7 +88,7 @@ def test_nothing_is_sold_in_a_currency_without_a_balance(seller):
 
 
 def test_a_refund_waits_for_funds_and_its_fee_stays_in_the_books(stripe, market, seller, buyer):
-    order = earn(seller, buyer)
+    order = deliver(seller, buyer)
     assert balance(seller) == (9000, 0, 0)
     seller.api.post_with_key("/v1/refunds", {"order_id": order, "amount": euros(5000)}).expect(201)
     [intent] = stripe.find("payment_intent")
@@ -144,7 +132,7 @@ def test_a_first_month(stripe, market):
 
     def sell(day, seller, number):
         price = 1500 + number * 370 % 9000
-        order = earn(seller, buyers[seller], price)
+        order = deliver(seller, buyers[seller], price)
         [intent] = stripe.find("payment_intent", amount=price)
         course = {7: ("needs_response", "lost"), 21: ("needs_response", "under_review", "won"),
                   35: ("needs_response", "lost", "won"),

@@ -14,7 +14,8 @@ from harness.operating import run_with_options
 from harness.payouts import balance, wait_for
 from harness.story import Market, euros
 
-OPTIONS = PROMPT_DELETION | {"cluster.partitions": 4, "limits.request_deadline_ms": 1500}
+OPTIONS = PROMPT_DELETION | {"cluster.partitions": 4}
+HAS_SHIFTED_CLOCK = True
 ADDRESS = {"name": "Ada", "line1": "Quay 5", "postal_code": "2300", "city": "Kiel", "country": "DE"}
 JUNE = "2021-06-03T11:00:00.000Z"
 

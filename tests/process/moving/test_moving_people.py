@@ -18,7 +18,7 @@ from harness.pictures import encode, photograph
 from harness.story import PASSWORD, Person
 from harness.waiting import wait_until
 
-OPTIONS = {"limits.request_deadline_ms": 1500, "auth.write_recheck_ms": 100}
+HAS_SHIFTED_CLOCK = True
 LOGIN = "/v1/auth/login"
 # Python's bcrypt and argon2-cffi have made these hashes of "abc".
 BCRYPT = "$2a$04$xoSvrPnsC1gwX54vf7o3qOPvIORhsNlmZxnzAQXRKuNQTPk9Zc9.."

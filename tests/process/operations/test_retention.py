@@ -164,7 +164,7 @@ def test_a_webhook_endpoint_is_told_of_the_events_that_it_has_missed(start_node)
 
 def test_a_shortened_account_can_be_inspected_exported_and_erased(start_node):
     with ShiftedClock() as clock:
-        node = start_node(OPTIONS, environment=clock.environment)
+        node = start_node(OPTIONS, clock=clock)
         market = Market(node.http, node.admin)
         operator, person = market.operator(), market.person()
         market.visitor().post("/v1/auth/login", {"email": person.email, "password": PASSWORD},

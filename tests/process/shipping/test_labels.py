@@ -10,6 +10,7 @@ from harness.waiting import wait_until
 
 OPTIONS = PROMPT_DELETION | {"cluster.partitions": 4, "payments.comparison_grace_ms": 0,
                              "payments.comparison_interval_ms": 200}
+HAS_SHIFTED_CLOCK = True
 
 
 def scan(market, parcel, kind):

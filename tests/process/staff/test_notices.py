@@ -17,7 +17,7 @@ HELP = {"email": "vera@example.org", "subject": "Locked out", "text": "My phone 
 def market():
     # With one partition, the limits and the notice always share their idempotency records.
     options = {"moderation.visitor_requests_per_h": 100, "cluster.partitions": 1}
-    with Node(PROMPT_DELETION | options) as node:
+    with Node(PROMPT_DELETION | options, clock=ShiftedClock()) as node:
         change_market(node, duties=DUTY)
         yield Market(node.http, node.admin)
 

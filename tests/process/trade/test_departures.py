@@ -6,6 +6,7 @@ from harness.payouts import wait_for
 from harness.story import Person, euros
 
 OPTIONS = PROMPT_DELETION
+HAS_SHIFTED_CLOCK = True
 
 
 @pytest.fixture(scope="module")

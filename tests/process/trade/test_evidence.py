@@ -27,7 +27,7 @@ def read_file(client, path):
 
 def test_a_sale_and_its_evidence_outlast_the_listing_and_retention_but_not_an_erasure(start_node):
     with ShiftedClock() as clock:
-        node = start_node(OPTIONS | PROMPT_DELETION, environment=clock.environment)
+        node = start_node(OPTIONS | PROMPT_DELETION, clock=clock)
         market = Market(node.http, node.admin)
         seller, buyer, stranger = market.seller(), market.person(), market.person("Eve")
         support, operator, visitor = market.staff("support"), market.operator(), market.visitor()

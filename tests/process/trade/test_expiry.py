@@ -2,19 +2,28 @@
 payments."""
 
 import threading
-from datetime import datetime, timezone
+from datetime import datetime
 
+from harness.shims import ShiftedClock
 from harness.story import CARD_WITH_SECOND_STEP, DECLINED_CARD, SILENT_CARD
 from harness.waiting import wait_until
 from harness.writers import CONNECTION_ERRORS
 
-OPTIONS = {"checkout.reservation_ms": 2_000}
+RESERVATION_S = 900  # the default
+# People stay signed in while their reservations end.
+OPTIONS = ShiftedClock.TRUSTED | {"auth.access_ms": 3_600_000}
+HAS_SHIFTED_CLOCK = True
 
 
-def is_expired(checkout):
-    """Returns whether the reservation's expiry time is over."""
-    ends = datetime.fromisoformat(checkout["reservation_expires_at"].replace("Z", "+00:00"))
-    return datetime.now(timezone.utc) > ends
+def seconds_left(checkout, clock):
+    return datetime.fromisoformat(checkout["reservation_expires_at"]).timestamp() - clock.now()
+
+
+def expect_release_on_time(seller, listing, checkout, clock):
+    """Lets the last seconds of the reservation pass in real time."""
+    clock.advance(int(seconds_left(checkout, clock)) - 2)
+    wait_until_released(seller, listing, 1)
+    assert seconds_left(checkout, clock) < 0
 
 
 def wait_until_released(seller, listing, quantity, seconds=8):
@@ -38,7 +47,7 @@ def pay_silently(buyer, checkout):
     return paying
 
 
-def test_declined_and_expired_checkouts_release_all_stock(market, seller):
+def test_declined_and_expired_checkouts_release_all_stock(market, seller, clock):
     bicycle = seller.sell(quantity=5)
     people = [market.person(name) for name in ("Ada", "Bea", "Cem", "Dov", "Eli")]
     checkouts = [one.check_out(bicycle) for one in people]
@@ -50,6 +59,7 @@ def test_declined_and_expired_checkouts_release_all_stock(market, seller):
         402, "payment_action_required")
     assert seller.get_listing(bicycle)["available"] == 0
 
+    clock.advance(RESERVATION_S)
     wait_until_released(seller, bicycle, 5)
 
     for one, checkout in zip(people, checkouts):
@@ -59,17 +69,19 @@ def test_declined_and_expired_checkouts_release_all_stock(market, seller):
     assert seller.get_listing(bicycle)["status"] == "published"
 
 
-def test_a_reservation_does_not_expire_early(seller, buyer):
+def test_a_reservation_does_not_expire_early(seller, buyer, clock):
     bicycle = seller.sell()
     checkout = buyer.reserve(buyer.check_out(bicycle))
-    wait_until(lambda: seller.get_listing(bicycle)["available"] == 1, "the reservation ends", 8)
-    assert is_expired(checkout)
+    expect_release_on_time(seller, bicycle, checkout, clock)
 
 
-def test_a_payment_without_a_response_ends_with_its_reservation(market, seller, buyer):
+def test_a_payment_without_a_response_ends_with_its_reservation(market, seller, buyer, clock):
     bicycle = seller.sell()
     checkout = buyer.check_out(bicycle)
-    buyer.try_to_pay(checkout, SILENT_CARD).expect_problem(409, "reservation_expired")
+    paying = pay_silently(buyer, checkout)
+    clock.advance(RESERVATION_S)
+    paying.join()
+    paying.response.expect_problem(409, "reservation_expired")
     wait_until_released(seller, bicycle, 1)
     assert buyer.get_checkout(checkout)["status"] == "expired"
     assert market.captures(checkout) == []
@@ -87,12 +99,12 @@ def test_cancelling_a_checkout_during_a_silent_payment_releases_the_stock(market
 
 
 def test_a_reservation_that_expired_during_downtime_ends_at_startup(node, market, seller,
-                                                                         buyer):
+                                                                         buyer, clock):
     for end in (node.kill, node.stop):
         bicycle = seller.sell()
         checkout = buyer.reserve(buyer.check_out(bicycle))
         end()
-        wait_until(lambda: is_expired(checkout), "the reservation has expired", 5)
+        clock.advance(RESERVATION_S)
         node.restart()
         wait_until_released(seller, bicycle, 1, seconds=2)
         assert buyer.get_checkout(checkout)["status"] == "expired"
@@ -100,21 +112,19 @@ def test_a_reservation_that_expired_during_downtime_ends_at_startup(node, market
         assert market.captures(checkout) == []
 
 
-def test_a_reservation_survives_a_kill_and_expires_later(node, seller, buyer):
+def test_a_reservation_survives_a_kill_and_expires_later(node, seller, buyer, clock):
     node.kill()
-    node.restart({"checkout.reservation_ms": 6_000})
+    node.restart({"checkout.reservation_ms": 2 * RESERVATION_S * 1000})
     bicycle = seller.sell()
     checkout = buyer.reserve(buyer.check_out(bicycle))
     node.kill()
-    node.restart({"checkout.reservation_ms": 2_000})
+    node.restart({"checkout.reservation_ms": None})
     assert seller.get_listing(bicycle)["available"] == 0
     assert buyer.get_checkout(checkout) == checkout
-    wait_until_released(seller, bicycle, 1, seconds=12)
-    assert is_expired(checkout)
+    expect_release_on_time(seller, bicycle, checkout, clock)
 
 
-def test_a_payment_without_a_response_is_resolved_after_a_kill(node, market,
-                                                                                seller, buyer):
+def test_a_payment_without_a_response_is_resolved_after_a_kill(node, market, seller, buyer, clock):
     bicycle = seller.sell()
     checkout = buyer.reserve(buyer.check_out(bicycle))
     buyer.try_to_pay(checkout, DECLINED_CARD).expect_problem(402, "payment_declined")
@@ -122,6 +132,7 @@ def test_a_payment_without_a_response_is_resolved_after_a_kill(node, market,
     node.kill()
     paying.join(10)
     node.restart()
+    clock.advance(RESERVATION_S)
     wait_until_released(seller, bicycle, 1)
     assert buyer.get_checkout(checkout)["status"] == "expired"
     assert market.captures(checkout) == []

@@ -62,7 +62,7 @@ def test_a_chargeback_is_taken_from_the_disputed_order(market, buyer, price, is_
     paid = buyer.pay(buyer.check_out_cart(cart))
     placed = [read(buyer, {"id": one}) for one in paid["order_ids"]]
     of_ann, of_ben = sorted(placed, key=lambda one: one["seller_id"] != ann.id)
-    buyer.receive(act(ann, of_ann, "ship", {"carrier": "DHL"}))
+    buyer.complete(buyer.receive(act(ann, of_ann, "ship", {"carrier": "DHL"})))
     dispute = buyer.open_dispute(act(ben, of_ben, "ship", {"carrier": "DHL"}))["id"]
     wait_for(lambda: buyer.api.post(f"/v1/disputes/{dispute}/escalate").status, 200)
     at_provider(buyer, of_ben, "chargeback", status="needs_response", amount=5000)
@@ -113,7 +113,7 @@ def test_a_price_reduction_leaves_the_commission_on_what_stays_sold(seller, buye
 
 
 def test_an_operator_undoes_a_sale_that_a_coupon_has_paid(market, seller, buyer):
-    order = receive(seller, buyer, 4000, coupon={"percent_off": 100})
+    order = buyer.complete(receive(seller, buyer, 4000, coupon={"percent_off": 100}))
     wait_for(lambda: balance(seller), (0, 0, 3600))
     market.operator().post_with_key("/admin/refunds", {"order_id": order["id"]}).expect(204)
     assert read(buyer, order)["status"] == "refunded"

@@ -13,8 +13,8 @@ from harness.waiting import wait_until
 
 
 @pytest.fixture(scope="module")
-def node():
-    with Node(PROMPT_DELETION) as running:
+def node(clock):
+    with Node(PROMPT_DELETION, clock=clock) as running:
         change_market(running, duties=KINDS_ON)
         yield running
 
