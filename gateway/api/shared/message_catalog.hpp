@@ -17,9 +17,9 @@ namespace resalehub {
 /// The parts of a template's text, in their order. Each but the first is a sentence about a value
 /// that a notice may lack.
 inline constexpr std::string_view template_text_parts[] = {
-    "text",    "items",       "pieces",   "bundle",   "cause",   "refund",   "seller_gets",
-    "balance", "destination", "tracking", "content",  "excerpt", "category", "facts",
-    "ground",  "reference",   "origin",   "deadline", "redress"};
+    "text",    "items",        "pieces",      "bundle",   "cause",    "refund",  "seller_gets",
+    "balance", "held_balance", "destination", "tracking", "content",  "excerpt", "category",
+    "facts",   "ground",       "reference",   "origin",   "deadline", "redress"};
 std::string template_key(std::string_view name, std::string_view part);
 
 using messages_by_key = std::map<std::string, std::string>;

@@ -1,11 +1,15 @@
 """Holds, payouts that wait or are converted, closed accounts and debts, with the sandbox."""
 
+import re
+
 import pytest
 
 from harness.books import verify
 from harness.codes import confirm
-from harness.payouts import ACCOUNT, balance, choose_bank, earn, onboard, pay_out, payouts, wait_for
+from harness.payouts import (ACCOUNT, balance, choose_bank, deliver, earn, onboard, pay_out,
+                             payouts, wait_for)
 from harness.story import Market, euros
+from harness.waiting import wait_until
 
 OPTIONS = {"cluster.partitions": 4, "payouts.interval_ms": 7_776_000_000, "payouts.amount_min": 1}
 TERMS = "/v1/me/seller/payout-terms"
@@ -29,14 +33,22 @@ def earning_of(seller, order):
     return next((one for one in listed if one["order_id"] == order), {})
 
 
+def promises_of_sold_mail(seller):
+    """Returns what the mail says about the time at which the money comes."""
+    operator, path = seller.market.operator(), f"/sandbox/outbox/mail?to={seller.email}"
+    [text] = wait_until(lambda: [one["text"] for one in operator.get_all(path)
+                                 if one["type"] == "order.placed"], "the seller gets the mail")
+    return re.findall(r"becomes available in your balance (.*?)\.", text)
+
+
 def debts(market):
     return {one["seller_id"]: one["amount"] for one in market.operator().get_all("/admin/debts")}
 
 
 def test_a_new_market_holds_an_earning_until_the_buyer_gives_up_the_return(start_market):
-    market = start_market({"orders.hold_until_completed": None})
+    market = start_market({})
     seller, buyer = market.seller(), market.person()
-    kept, returned = earn(seller, buyer), earn(seller, buyer, 5000)
+    kept, returned = deliver(seller, buyer), deliver(seller, buyer, 5000)
     wait_for(lambda: sum(balance(seller)), 13_500)
     verify(market.admin)
     assert balance(seller) == (13_500, 0, 0)
@@ -46,10 +58,29 @@ def test_a_new_market_holds_an_earning_until_the_buyer_gives_up_the_return(start
 
 
 def test_the_end_of_the_return_period_releases_the_earning(start_market):
-    market = start_market({"orders.hold_until_completed": "true", "orders.return_ms": 100})
+    market = start_market({"orders.return_ms": 100})
     seller = market.seller()
-    earn(seller, market.person())
+    deliver(seller, market.person())
     wait_for(lambda: balance(seller), (0, 0, 9000))
+
+
+def test_without_the_hold_the_receipt_releases_the_earning(start_market):
+    market = start_market({"orders.hold_until_completed": "false"})
+    seller = market.seller()
+    deliver(seller, market.person())
+    wait_for(lambda: balance(seller), (0, 0, 9000))
+    assert promises_of_sold_mail(seller) == ["after Ada has received the order"]
+
+
+def test_the_sold_mail_of_a_default_market_names_the_return_period(start_node):
+    node = start_node()
+    market = Market(node.http, node.admin)
+    seller = market.seller()
+    deliver(seller, market.person())
+    assert promises_of_sold_mail(seller) == [
+        "after Ada has received the order and the return period has ended"]
+    verify(market.admin)
+    assert balance(seller) == (9000, 0, 0)
 
 
 def test_a_sellers_first_sales_are_held_longer(start_market):
