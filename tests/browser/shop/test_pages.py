@@ -110,8 +110,8 @@ def sign_in(node, name):
     return Client(node.http, session["access_token"]), session["user"]["id"]
 
 
-def open_dispute(buyer, seller):
-    """Returns the id of a new dispute in which the seller has made a proposal."""
+def ship_a_bicycle(buyer, seller):
+    """Returns the path of the order."""
     listing = seller.post_with_key("/v1/listings", bicycle()).expect(201)["id"]
     seller.post(f"/v1/listings/{listing}/publish").expect(200)
     body = {"listing_id": listing, "quantity": 1}
@@ -119,6 +119,19 @@ def open_dispute(buyer, seller):
     paid = buyer.post_with_key(f"/v1/checkouts/{checkout}/complete", {"payment_method": CARD})
     order = f"/v1/orders/{paid.expect(200)['order_ids'][0]}"
     seller.post(f"{order}/ship", {"carrier": "DHL"}).expect(200)
+    return order
+
+
+def complete_a_sale(buyer, seller):
+    """Gives the seller an available balance."""
+    order = ship_a_bicycle(buyer, seller)
+    for action in "confirm-receipt", "waive-return":
+        buyer.post(f"{order}/{action}").expect(200)
+
+
+def open_dispute(buyer, seller):
+    """Returns the id of a new dispute in which the seller has made a proposal."""
+    order = ship_a_bicycle(buyer, seller)
     claim = {"reason": "damaged", "description": "The front wheel is bent."}
     dispute = buyer.post_with_key(f"{order}/disputes", claim).expect(201)["id"]
     seller.post(f"/v1/disputes/{dispute}/messages", {"text": "I am sorry about that."}).expect(200)
@@ -146,6 +159,7 @@ def ids(node):
     orders = mara.get("/v1/orders?role=buyer").expect(200)["data"]
     body = {"listing_id": listings["Tent for two, 2.1 kg, pitched 30 times"], "quantity": 1}
     add_coupon(mara)
+    complete_a_sale(mara, aino)
     return {
         "aino": aino_id,
         "endpoint": endpoint,
