@@ -144,7 +144,8 @@ def test_a_retry_of_a_running_request_is_refused_as_in_progress(start_node):
 
 
 def test_a_request_past_its_deadline_can_be_retried(start_node):
-    node = start_node({"limits.idempotency_wait_ms": 200, "checkout.reservation_ms": 2_000})
+    node = start_node({"limits.idempotency_wait_ms": 200, "checkout.reservation_ms": 25_000},
+                      clock=ShiftedClock())
     market = Market(node.http, node.admin)
     buyer, seller = market.person("Bea"), market.seller("Sam")
     thing = seller.sell()
@@ -156,6 +157,8 @@ def test_a_request_past_its_deadline_can_be_retried(start_node):
     assert problem["effect"] == "unknown" and problem["retryable"]
     again = buyer.try_to_pay(checkout, "pm_sandbox_timeout", key)
     assert again.status in (409, 504) and again.json["retryable"]
+    wait_until(lambda: seller.get_listing(thing)["available"] == 0, "the reservation begins")
+    node.clock.advance(25)
     wait_until(lambda: seller.get_listing(thing)["available"] == 1, "the reservation ends", 6)
     buyer.try_to_pay(checkout, "pm_sandbox_timeout", key).expect_problem(409, "reservation_expired")
     assert market.captures(checkout) == []
