@@ -124,20 +124,22 @@ void take_facts(notice_lookup& to, const user::public_profile& person) {
   to.facts.name = person.display_name;
 }
 
-/// Asks each entity that a lookup has in `member`, once for each reader.
-template <class Query, class Id>
+/// Asks each entity that a lookup has in `Member`, once for each reader. `Member` is not a
+/// function parameter, because g++ 14 crashes on a coroutine that stores a pointer to a member of a
+/// file-local type.
+template <class Query, auto Member>
 task<void> read_for_lookups(loop_state& loop, std::vector<notice_lookup>& lookups,
-                            Id notice_lookup::*member, steady_instant deadline) {
+                            steady_instant deadline) {
   std::vector<request_envelope> requests;
   std::vector<std::pair<notice_lookup*, std::size_t>> waiting;
   for (auto& one : lookups) {
-    const entity_id target = one.*member;
+    const entity_id target = one.*Member;
     if (target.is_none()) continue;
     std::size_t at = 0;
     while (at < requests.size() && (requests[at].to != target || requests[at].by != one.of->reader))
       ++at;
     if (at == requests.size())
-      requests.push_back(request_to(one.*member, Query{}, one.of->reader, deadline));
+      requests.push_back(request_to(one.*Member, Query{}, one.of->reader, deadline));
     waiting.emplace_back(&one, at);
   }
   using reply = typename protocol_of<Query>::template reply_to<Query>;
@@ -166,13 +168,13 @@ task<std::vector<notice_facts>> look_up_facts(loop_state& loop,
   std::vector<notice_lookup> all;
   for (const auto& one : notices) all.push_back(start_lookup(one));
   const auto until = loop.shared.ports.clock.steady_now() + lookup_time_max;
-  co_await read_for_lookups<room::read>(loop, all, &notice_lookup::room, until);
-  co_await read_for_lookups<dispute::read>(loop, all, &notice_lookup::dispute, until);
-  co_await read_for_lookups<checkout::read>(loop, all, &notice_lookup::checkout, until);
-  co_await read_for_lookups<order::read_history>(loop, all, &notice_lookup::order_of_return, until);
-  co_await read_for_lookups<order::read>(loop, all, &notice_lookup::order, until);
-  co_await read_for_lookups<listing::read>(loop, all, &notice_lookup::listing, until);
-  co_await read_for_lookups<user::read_public_profile>(loop, all, &notice_lookup::person, until);
+  co_await read_for_lookups<room::read, &notice_lookup::room>(loop, all, until);
+  co_await read_for_lookups<dispute::read, &notice_lookup::dispute>(loop, all, until);
+  co_await read_for_lookups<checkout::read, &notice_lookup::checkout>(loop, all, until);
+  co_await read_for_lookups<order::read_history, &notice_lookup::order_of_return>(loop, all, until);
+  co_await read_for_lookups<order::read, &notice_lookup::order>(loop, all, until);
+  co_await read_for_lookups<listing::read, &notice_lookup::listing>(loop, all, until);
+  co_await read_for_lookups<user::read_public_profile, &notice_lookup::person>(loop, all, until);
   std::vector<notice_facts> facts;
   for (auto& one : all) facts.push_back(std::move(one.facts));
   co_return facts;
