@@ -3,7 +3,7 @@
 #
 #   Python                   ruff; outside tests/ also mypy
 #   shell                    shellcheck
-#   TypeScript, JavaScript   ESLint and Prettier; TypeScript also tsc
+#   TypeScript, JavaScript   ESLint and Prettier; `./test web` runs tsc
 #   CSS                      Prettier
 #   Rust in rust/            clippy
 #
@@ -60,9 +60,10 @@ install_linters() {
 }
 
 # Clippy checks a whole crate. With --cap-lints, a finding in an exempt file does not fail it.
+# In the build's folder and profile, it reuses the compiled build scripts and macros.
 check_rust() {
-  cargo clippy --quiet --locked --all-targets --manifest-path rust/Cargo.toml \
-    --target-dir build/clippy --message-format json -- --cap-lints warn |
+  cargo clippy --quiet --locked --release --all-targets --manifest-path rust/Cargo.toml \
+    --target-dir build/cargo --message-format json -- --cap-lints warn |
     /usr/bin/python3 tests/lint/clippy_findings.py "$@"
 }
 
@@ -75,10 +76,8 @@ status=0
   $tools/bin/mypy --cache-dir build/mypy --disallow-untyped-defs --follow-imports silent \
     --ignore-missing-imports --explicit-package-bases --scripts-are-modules "${typed[@]}" || status=1
 [ ${#shell[@]} = 0 ] || shellcheck --external-sources "${shell[@]}" || status=1
-if [ ${#scripts[@]} != 0 ]; then
+[ ${#scripts[@]} = 0 ] ||
   $npm_tools/eslint --config web/eslint.config.js --max-warnings 0 "${scripts[@]}" || status=1
-  npm run --silent --prefix web check || status=1
-fi
 [ $((${#scripts[@]} + ${#styles[@]})) = 0 ] ||
   $npm_tools/prettier $prettier_mode --log-level warn --config web/package.json \
     "${scripts[@]}" "${styles[@]}" || status=1
