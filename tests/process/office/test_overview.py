@@ -1,7 +1,6 @@
 """The overview: its figures and their lists, also after moves, kills and upgrades."""
 
 import datetime
-import time
 
 import pytest
 from cluster.test_split_data import ctl
@@ -62,7 +61,7 @@ def expect_lists_equal_figures(owner, *buckets):
 def test_figures_by_day_week_and_month_equal_their_lists(start_node):
     clock = ShiftedClock("2025-12-28T10:00Z")  # a Sunday
     options = ShiftedClock.TRUSTED | PROMPT_DELETION | {"payments.comparison_grace_ms": 0}
-    node = start_node(options, environment=clock.environment)
+    node = start_node(options, clock=clock)
     market = Market(node.http, node.admin)
     seller, buyer, leaving = market.seller(), market.person(), market.person()
     [early] = buyer.buy(seller.sell(price=euros(10_000)))["order_ids"]
@@ -144,23 +143,16 @@ def test_totals_survive_a_split_a_merge_a_kill_and_a_restore(start_node, tmp_pat
 
 
 @pytest.mark.parametrize("name", releases.names())
-def test_an_upgraded_market_is_filled_in_after_the_gate_has_opened(name):
+def test_an_upgraded_market_is_filled_in(name):
     release = releases.Release(name)
-    with ShiftedClock() as clock:
-        clock.advance(release.market["stopped_at"] + 60 - int(time.time()))
-        options = release.market["options"]
-        stopped = Node(options | {"cluster.format_delay_ms": 86_400_000}, clock.environment)
+    with release.make_clock() as clock:
+        stopped = Node(release.market["options"], clock=clock)
         release.extract("data", stopped.directory)
         with stopped as node:
             owner = Market(node.http, node.admin).staff("administrator")
-            if release.market["data_format"] < 7:
-                assert owner.api.get("/v1/admin/overview/progress").expect(200)["awaits_upgrade"]
-                assert overview(node)["current"]["total"]["new_people"] == 0
-                node.stop()
-                node.restart({"cluster.format_delay_ms": 1})
             wait_until_filled(node)
             assert books.verify(node.admin)["totals_checked"] > 0
             day = datetime.datetime.fromtimestamp(release.market["stopped_at"], datetime.UTC).date()
-            total = overview(node, f"by=month&until={day}")["current"]["total"]
+            total = overview(node, f"by=month&count=12&until={day}")["current"]["total"]
             assert total["orders"] == sum(one.startswith("ord_") for one in release.entities) > 0
             expect_lists_equal_figures(owner, total)

@@ -3,19 +3,17 @@
 import csv
 import datetime
 import io
-import time
 
 import pytest
 from cluster.test_split_data import ctl
 from harness import payouts, releases
 from harness.erasure import PROMPT_DELETION, wait_until_erased
 from harness.node import Node
-from harness.shims import ShiftedClock
 from harness.story import Market, euros
 from harness.waiting import wait_until
-from releases.test_compatibility import open_gate
 
-OPTIONS = PROMPT_DELETION | {"cluster.partitions": 2, "orders.hold_until_completed": "false"}
+OPTIONS = PROMPT_DELETION | {"cluster.partitions": 2}
+HAS_SHIFTED_CLOCK = True
 LISTS = {"usr": "people", "lst": "listings", "ord": "orders", "pout": "payouts"}
 
 
@@ -113,7 +111,7 @@ def test_names_stay_text_in_every_export_and_each_leaves_a_trace(market, owner):
     payouts.onboard(seller)
     order = buy(buyer, seller.sell(title="+1 lamp", price=euros(1250)))
     seller.draft(title="-5")
-    buyer.receive(seller.ship({"order_ids": [order]}))
+    buyer.complete(buyer.receive(seller.ship({"order_ids": [order]})))
     payouts.pay_out(seller)
     seller.api.post("/v1/me/seller/coupons", {"code": "-A1", "amount_off": euros(200)}).expect(201)
     name, own = '\'=HYPERLINK("x")', f"seller={seller.id}"
@@ -207,7 +205,7 @@ def test_the_lists_equal_the_entities_through_changes_and_splits(start_node, doc
         listing, paused = seller.sell(quantity=3), seller.sell()
         orders = [buy(buyer, listing) for _ in range(3)]
         ctl(node, *move)
-        buyer.receive(seller.ship({"order_ids": orders}))
+        buyer.complete(buyer.receive(seller.ship({"order_ids": orders})))
         buyer.api.post(f"/v1/orders/{orders[1]}/cancel").expect(200)
         seller.change_status(paused, "pause")
         staff.api.post(f"/v1/admin/users/{banned.id}/ban", {"reason": "spam"}).expect(200)
@@ -219,15 +217,11 @@ def test_the_lists_equal_the_entities_through_changes_and_splits(start_node, doc
 @pytest.mark.parametrize("name", releases.names())
 def test_the_lists_of_an_upgraded_market_equal_its_entities(name, document):
     release = releases.Release(name)
-    with ShiftedClock() as clock:
-        clock.advance(release.market["stopped_at"] + 60 - int(time.time()))
-        stopped = Node(release.market["options"], clock.environment)
+    with release.make_clock() as clock:
+        stopped = Node(release.market["options"], clock=clock)
         release.extract("data", stopped.directory)
         with stopped as node:
             staff = Market(node.http, node.admin).staff("administrator")
-            if release.market["data_format"] < 7:
-                staff.api.get("/v1/admin/exports/orders").expect_problem(409, "invalid_transition")
-                open_gate(node)
             wait_until(
                 lambda: staff.api.get("/v1/admin/overview/progress").json.get("is_complete"),
                 "the lists are filled in",
