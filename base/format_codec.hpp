@@ -29,19 +29,28 @@ inline std::string row_in_format(std::string packed_row, std::uint32_t format) {
   return to_compact_form(std::move(packed_row));
 }
 
-/// Fails with `internal` if the bytes are no packed T.
+/// Fails with `internal` if the bytes are no packed value of this type.
+inline result<done> decode_into(std::string_view bytes, bool may_be_json, void* value,
+                                const value_layout& type) {
+  if (may_be_json && is_json_object(bytes))
+    return json_text::read_into(bytes, json_text::text_source::this_program, value, type);
+  if (packing::unpack_value(bytes, value, type)) return done{};
+  return problem{code::internal, "The server could not read data of its own."};
+}
+
 template <class T>
 result<T> decode_packed(std::string_view bytes) {
   T value{};
-  if (unpack(bytes, value)) return value;
-  return problem{code::internal, "The server could not read data of its own."};
+  TRY_VOID(decode_into(bytes, false, &value, *layout_of<T>));
+  return value;
 }
 
 /// In both encodings, unknown members are skipped and missing ones keep their default.
 template <class T>
 result<T> decode_any_format(std::string_view bytes) {
-  if (!is_json_object(bytes)) return decode_packed<T>(bytes);
-  return json_text::read_document<T>(bytes, json_text::text_source::this_program);
+  T value{};
+  TRY_VOID(decode_into(bytes, true, &value, *layout_of<T>));
+  return value;
 }
 
 /// Returns a stored T as JSON. Stored JSON is returned as it is.

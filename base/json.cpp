@@ -179,11 +179,11 @@ std::string path::pointer() const {
   return out;
 }
 
-result<done> read_into(std::string_view text, text_source source,
-                       decltype(json_reader::member::read) read, void* value) {
+result<done> read_into(std::string_view text, text_source source, void* value,
+                       const value_layout& type) {
   TRY(parsed, parse(text));
   json_reader from{parsed, source};
-  read(from, 0, path{}, value);
+  from.read(0, path{}, value, type);
   // Another version of the program may have written other members, and null for an empty id.
   if (source == text_source::client) TRY_VOID(from.combined_problem());
   return done{};

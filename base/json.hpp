@@ -7,8 +7,10 @@
 #include <string>
 #include <string_view>
 
-#include "base/described.hpp"
+#include "base/json_tokens.hpp"
+#include "base/json_write.hpp"
 #include "base/result.hpp"
+#include "base/value_layout.hpp"
 
 namespace resalehub {
 
@@ -18,9 +20,13 @@ struct raw_json {
 };
 RESALEHUB_DESCRIBE(raw_json, text)
 
-/// Appends `value` as JSON.
+/// Appends `value` as JSON. A type without a description may have a function
+/// `void write(std::string& out, const T& value)` in its namespace.
 template <class T>
-void write_json(std::string& out, const T& value);
+void write_json(std::string& out, const T& value) {
+  if constexpr (std::is_array_v<T>) json_text::write_text(out, value);
+  else json_text::write_value(out, &value, *layout_of<T>);
+}
 
 template <class T>
 std::string to_json(const T& value) {
@@ -45,8 +51,10 @@ void write_json_member(std::string& out, std::string_view name, const T& value) 
 /// the same code, such as unknown_field, out_of_range (also for integers beyond 2^53) or not_found
 /// (for an id of another kind), the problem has this code too; otherwise it is validation_failed.
 template <class T>
-result<T> from_json(std::string_view text);
+result<T> from_json(std::string_view text) {
+  T value{};
+  TRY_VOID(json_text::read_into(text, json_text::text_source::client, &value, *layout_of<T>));
+  return value;
+}
 
 }  // namespace resalehub
-
-#include "base/json_detail.hpp"

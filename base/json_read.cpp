@@ -3,8 +3,7 @@
 #include <charconv>
 #include <cmath>
 
-#include "base/json_tokens.hpp"
-#include "base/json_write.hpp"
+#include "base/json.hpp"
 #include "base/utf8.hpp"
 
 namespace resalehub::json_text {
@@ -41,7 +40,7 @@ void json_reader::read(std::uint32_t at, const path& where, std::string& value) 
   value = text_at(at);
 }
 
-void json_reader::read_bounded_text(std::uint32_t at, const path& where, text_bounds within,
+void json_reader::read_bounded_text(std::uint32_t at, const path& where, bounds_layout within,
                                     std::string& value) {
   if (!expect_kind(at, where, token_kind::text, "a string")) return;
   if (source_ == text_source::this_program) {
@@ -49,7 +48,8 @@ void json_reader::read_bounded_text(std::uint32_t at, const path& where, text_bo
     return;
   }
   std::string normalised{text_at(at)};
-  auto refused = validate_text(normalised, within.min, within.max, within.form);
+  auto refused = validate_text(normalised, static_cast<std::size_t>(within.low),
+                               static_cast<std::size_t>(within.high), within.form);
   if (refused) return add_error(where, refused->code, std::move(refused->detail));
   value = std::move(normalised);
 }
@@ -71,42 +71,19 @@ void json_reader::read(std::uint32_t at, const path& where, currency& value) {
   else add_error(where, code::validation_failed, "must be " + std::string{what});
 }
 
-void json_reader::read(std::uint32_t at, const path& where, money& value) {
-  read_money(at, where, {-safe_integer_max, safe_integer_max}, value);
-}
-
-void json_reader::read(std::uint32_t at, const path& where, price& value) {
-  read_money(at, where, {0, money_amount_max}, value.value);
-}
-
-void json_reader::read_money(std::uint32_t at, const path& where, integer_range within,
-                             money& value) {
-  struct bounded_money {
-    integer_range within;
-    money value;
-  } found{within, {}};
-  static constexpr std::array members{
-      member{.place = {"amount"},
-             .required = true,
-             .read =
-                 [](json_reader& from, std::uint32_t at, const path& where, void* object) {
-                   auto& to = *static_cast<bounded_money*>(object);
-                   if (const auto amount = from.read_number(at, where, to.within))
-                     to.value.amount = *amount;
-                 }},
-      member{.place = {"currency"},
-             .required = true,
-             .read = [](json_reader& from, std::uint32_t at, const path& where, void* object) {
-               from.read(at, where, static_cast<bounded_money*>(object)->value.currency);
-             }}};
-  read_members(at, where, members, &found);
-  value = found.value;
-}
-
 void json_reader::read(std::uint32_t at, const path& where, entity_id& value) {
   if (!expect_kind(at, where, token_kind::text, "an id")) return;
   const auto found = entity_id_from_text(text_at(at));
   if (found) value = *found;
+  else add_error(where, code::not_found, "there is nothing with this id");
+}
+
+void json_reader::read_typed_id(std::uint32_t at, const path& where, void* value,
+                                const value_layout& type) {
+  entity_id any;
+  read(at, where, any);
+  if (any.is_none()) return;  // `read` has already added an error
+  if (any.kind.packed == type.of.id_prefix) store_typed_id(value, any);
   else add_error(where, code::not_found, "there is nothing with this id");
 }
 
@@ -136,7 +113,7 @@ void json_reader::read(std::uint32_t at, const path& where, hundredths& value) {
 }
 
 std::optional<std::int64_t> json_reader::read_number(std::uint32_t at, const path& where,
-                                                     integer_range within) {
+                                                     bounds_layout within) {
   const auto number = from_.tokens[at].number;
   if (kind_at(at) == token_kind::integer && number >= within.low && number <= within.high)
     return number;
@@ -149,7 +126,7 @@ std::optional<std::int64_t> json_reader::read_number(std::uint32_t at, const pat
 
 template <class F>
 void json_reader::for_each_known_member(std::uint32_t at, const path& where,
-                                        std::span<const member> members, F&& found) {
+                                        std::span<const member_layout> members, F&& found) {
   // Members usually arrive in the order of the struct's description, so try the next one first.
   std::size_t expected = 0;
   for (auto key = at + 1; key < next_sibling(at); key = next_sibling(key + 1)) {
@@ -164,29 +141,106 @@ void json_reader::for_each_known_member(std::uint32_t at, const path& where,
   }
 }
 
-void json_reader::read_members(std::uint32_t at, const path& where, std::span<const member> members,
-                               void* object) {
+void json_reader::read_members(std::uint32_t at, const path& where, void* object,
+                               const record_layout& type) {
   if (!expect_kind(at, where, token_kind::object, "an object")) return;
+  const auto members = type.members;
   std::uint64_t seen = 0;
   for_each_known_member(at, where, members, [&](std::size_t n, std::uint32_t value) {
-    members[n].read(*this, value, {&where, members[n].place.name}, members[n].place.in(object));
+    read(value, {&where, members[n].place.name}, members[n].place.in(object), *members[n].type);
     seen |= std::uint64_t{1} << n;
   });
   for (std::size_t n = 0; n < members.size(); ++n)
-    if (members[n].required && (seen >> n & 1) == 0)
+    if ((seen >> n & 1) == 0 && !type.has_defaults && members[n].type->kind != value_kind::optional)
       add_error({&where, members[n].place.name}, code::validation_failed, "is required");
 }
 
 std::uint64_t json_reader::read_partial(std::uint32_t at, const path& where,
-                                        std::span<const member> members, void* object) {
+                                        std::span<const member_layout> members, void* object) {
   if (!expect_kind(at, where, token_kind::object, "an object")) return 0;
   std::uint64_t present = 0;
   for_each_known_member(at, where, members, [&](std::size_t n, std::uint32_t value) {
     if (kind_at(value) == token_kind::null) return;
-    members[n].read(*this, value, {&where, members[n].place.name}, members[n].place.in(object));
+    read(value, {&where, members[n].place.name}, members[n].place.in(object), *members[n].type);
     present |= std::uint64_t{1} << n;
   });
   return present;
+}
+
+void json_reader::read_sequence(std::uint32_t at, const path& where, void* value,
+                                const container_layout& type) {
+  if (!expect_kind(at, where, token_kind::array, "an array")) return;
+  auto child = at + 1;
+  std::int64_t index = 0;
+  const auto read_one = [&](void*, void* element) {
+    return read(child, {.parent = &where, .name = {}, .index = index++}, element, *type.element),
+           true;
+  };
+  for (const element_filler fill{read_one}; child < next_sibling(at); child = next_sibling(child))
+    type.add(value, &fill);
+}
+
+void json_reader::read_map(std::uint32_t at, const path& where, void* value,
+                           const container_layout& type) {
+  check(type.key->kind == value_kind::text, "the keys of a map that is read from JSON are strings");
+  if (!expect_kind(at, where, token_kind::object, "an object")) return;
+  auto name = at + 1;
+  const auto read_one = [&](void* key, void* element) {
+    value_as<std::string>(key) = text_at(name);
+    return read(name + 1, {&where, text_at(name)}, element, *type.element), true;
+  };
+  for (const element_filler fill{read_one}; name < next_sibling(at); name = next_sibling(name + 1))
+    type.add(value, &fill);
+}
+
+void json_reader::read(std::uint32_t at, const path& where, void* value, const value_layout& type) {
+  const auto& of = type.of;
+  switch (type.kind) {
+    case value_kind::boolean: return read(at, where, value_as<bool>(value));
+    case value_kind::signed_integer:
+    case value_kind::unsigned_integer:
+    case value_kind::bounded_integer:
+      if (const auto number = read_number(at, where, of.bounds))
+        store_integer(value, type.size, static_cast<std::uint64_t>(*number));
+      return;
+    case value_kind::hundredths: return read(at, where, value_as<hundredths>(value));
+    case value_kind::enumeration:
+      if (const auto found = read_enum_name(at, where, of.enumeration.names))
+        store_enumerator(value, type, *found);
+      return;
+    case value_kind::problem_code: {
+      std::string name;
+      read(at, where, name);
+      value_as<code>(value) = code_from_name(name).value_or(code::internal);
+      return;
+    }
+    case value_kind::text: return read(at, where, value_as<std::string>(value));
+    case value_kind::bounded_text:
+      return read_bounded_text(at, where, of.bounds, value_as<std::string>(value));
+    case value_kind::instant: return read(at, where, value_as<instant>(value));
+    case value_kind::currency: return read(at, where, value_as<currency>(value));
+    case value_kind::typed_id: return read_typed_id(at, where, value, type);
+    case value_kind::entity_id: return read(at, where, value_as<entity_id>(value));
+    case value_kind::raw_json: return void(value_as<raw_json>(value).text = minified_json(at));
+    case value_kind::optional:
+      if (kind_at(at) == token_kind::null) return;
+      return read(at, where, of.optional.reset(value, true), *of.optional.element);
+    case value_kind::sequence: return read_sequence(at, where, value, of.container);
+    case value_kind::map: return read_map(at, where, value, of.container);
+    case value_kind::record:
+    case value_kind::money:
+    case value_kind::price: return read_members(at, where, value, of.record);
+    case value_kind::partial:
+      return void(of.record.present_in(value) = read_partial(at, where, of.record.members, value));
+    case value_kind::meta_value:
+    case value_kind::bytes:
+    case value_kind::pair:
+    case value_kind::variant:
+    case value_kind::text_view:
+    case value_kind::text_pointer:
+    case value_kind::own_writer: break;
+  }
+  fail("a value that is read from JSON has a readable JSON form");
 }
 
 std::string json_reader::minified_json(std::uint32_t at) const {

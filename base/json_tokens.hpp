@@ -1,6 +1,6 @@
 #pragma once
 /// A parsed JSON document as a flat list of tokens, and a reader that converts them to values and
-/// collects errors. Only json_detail.hpp and the sources of json.hpp include this file.
+/// collects errors. Most code uses json.hpp instead.
 
 #include <cstdint>
 #include <optional>
@@ -9,16 +9,10 @@
 #include <string_view>
 #include <vector>
 
-#include "base/bounded.hpp"
-#include "base/described.hpp"
-#include "base/id.hpp"
 #include "base/result.hpp"
-#include "base/time.hpp"
+#include "base/value_layout.hpp"
 
 namespace resalehub::json_text {
-
-/// The largest integer that every JSON parser reads exactly (RFC 7493, section 2.2).
-inline constexpr std::int64_t safe_integer_max = (std::int64_t{1} << 53) - 1;
 
 enum class token_kind : std::uint8_t {
   null,
@@ -70,6 +64,12 @@ class json_reader {
  public:
   json_reader(const document& from, text_source source) : from_(from), source_(source) {}
 
+  /// Reads the value whose token has the index `at`.
+  void read(std::uint32_t at, const path& where, void* value, const value_layout& type);
+  /// Returns one problem with all collected errors, or nothing when there were none.
+  std::optional<problem> combined_problem();
+
+ private:
   token_kind kind_at(std::uint32_t at) const { return from_.tokens[at].kind; }
   std::uint32_t next_sibling(std::uint32_t at) const { return from_.tokens[at].next; }
   std::string_view text_at(std::uint32_t at) const { return from_.text_of(at); }
@@ -83,64 +83,45 @@ class json_reader {
   void read(std::uint32_t at, const path& where, std::string& value);
   void read(std::uint32_t at, const path& where, instant& value);
   void read(std::uint32_t at, const path& where, currency& value);
-  void read(std::uint32_t at, const path& where, money& value);
-  void read(std::uint32_t at, const path& where, price& value);
   void read(std::uint32_t at, const path& where, entity_id& value);
+  void read_typed_id(std::uint32_t at, const path& where, void* value, const value_layout& type);
   /// Reads a string that must be one of `names`, and returns its index there. For any other value
   /// it adds an error and returns nothing.
   std::optional<std::size_t> read_enum_name(std::uint32_t at, const path& where,
                                             std::span<const std::string_view> names);
-  struct integer_range {
-    std::int64_t low;
-    std::int64_t high;
-  };
   /// Reads an integer. If the value is no integer or out of bounds, adds an error and returns
   /// nothing.
   std::optional<std::int64_t> read_number(std::uint32_t at, const path& where,
-                                          integer_range within);
-  struct text_bounds {
-    std::size_t min;
-    std::size_t max;
-    text_form form;
-  };
-  void read_bounded_text(std::uint32_t at, const path& where, text_bounds within,
+                                          bounds_layout within);
+  void read_bounded_text(std::uint32_t at, const path& where, bounds_layout within,
                          std::string& value);
   /// Returns the value as JSON without white space; 1.0 and 1e0 become 1.
   std::string minified_json(std::uint32_t at) const;
 
-  struct member {
-    member_place place;
-    bool required;
-    void (*read)(json_reader& from, std::uint32_t at, const path& where, void* value);
-  };
+  void read_sequence(std::uint32_t at, const path& where, void* value,
+                     const container_layout& type);
+  void read_map(std::uint32_t at, const path& where, void* value, const container_layout& type);
   /// Reads an object. Adds an error for each unknown member and for each required member that is
   /// missing.
-  void read_members(std::uint32_t at, const path& where, std::span<const member> members,
-                    void* object);
+  void read_members(std::uint32_t at, const path& where, void* object, const record_layout& type);
   /// Reads an object in which every member may be missing or null. Returns which members have a
   /// value: bit n stands for `members[n]`.
-  std::uint64_t read_partial(std::uint32_t at, const path& where, std::span<const member> members,
-                             void* object);
-
-  /// Returns one problem with all collected errors, or nothing when there were none.
-  std::optional<problem> combined_problem();
-
- private:
-  void read_money(std::uint32_t at, const path& where, integer_range within, money& value);
+  std::uint64_t read_partial(std::uint32_t at, const path& where,
+                             std::span<const member_layout> members, void* object);
   /// Goes through the members of a JSON object. Calls `found(n, value)` if the member is
   /// `members[n]`, where `value` is the index of its value's token. Adds an error for each unknown
   /// member.
   template <class F>
-  void for_each_known_member(std::uint32_t at, const path& where, std::span<const member> members,
-                             F&& found);
+  void for_each_known_member(std::uint32_t at, const path& where,
+                             std::span<const member_layout> members, F&& found);
 
   const document& from_;
   text_source source_;
   std::vector<field_problem> errors_;
 };
 
-/// Parses the text and calls `read` for its outermost value.
-result<done> read_into(std::string_view text, text_source source,
-                       decltype(json_reader::member::read) read, void* value);
+/// Parses the text and reads its outermost value.
+result<done> read_into(std::string_view text, text_source source, void* value,
+                       const value_layout& type);
 
 }  // namespace resalehub::json_text

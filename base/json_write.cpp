@@ -62,30 +62,16 @@ void write_text(std::string& out, std::string_view value) {
 void write_signed(std::string& out, std::int64_t value) { write_number(out, value); }
 void write_unsigned(std::string& out, std::uint64_t value) { write_number(out, value); }
 
-void write(std::string& out, const entity_id& value) {
+namespace {
+
+void write_id(std::string& out, const entity_id& value) {
   if (value.is_none()) return void(out += "null");
   out += '"';
   append_text(out, value);
   out += '"';
 }
 
-void write(std::string& out, const hundredths& value) {
-  write_number(out, static_cast<double>(value.value) / 100);
-}
-
-void write(std::string& out, const instant& value) {
-  out += '"';
-  append_rfc3339(out, value);
-  out += '"';
-}
-
-void write(std::string& out, const currency& value) {
-  out += '"';
-  out += value.text();
-  out += '"';
-}
-
-void write(std::string& out, const money& value) {
+void write_money(std::string& out, const money& value) {
   out += "{\"amount\":";
   write_number(out, value.amount);
   out += ",\"currency\":\"";
@@ -93,19 +79,8 @@ void write(std::string& out, const money& value) {
   out += "\"}";
 }
 
-void write(std::string& out, const meta_value& value) {
-  if (const auto* number = std::get_if<std::int64_t>(&value)) return write_number(out, *number);
-  if (const auto* text = std::get_if<std::string>(&value)) return write_text(out, *text);
-  if (const auto* sum = std::get_if<money>(&value)) return write(out, *sum);
-  out += '[';
-  for (const auto& one : std::get<std::vector<std::string>>(value)) {
-    if (out.back() != '[') out += ',';
-    write_text(out, one);
-  }
-  out += ']';
-}
-
-void write_members(std::string& out, const void* object, std::span<const member_writer> members,
+/// Writes an object with the members whose bit is set in `present`: bit n stands for `members[n]`.
+void write_members(std::string& out, const void* object, std::span<const member_layout> members,
                    std::uint64_t present) {
   char before = '{';
   for (std::size_t n = 0; n < members.size(); ++n) {
@@ -116,10 +91,72 @@ void write_members(std::string& out, const void* object, std::span<const member_
     *start = std::exchange(before, ',');
     name.copy(&start[2], name.size());
     out.back() = ':';
-    members[n].write(out, members[n].place.in(object));
+    write_value(out, members[n].place.in(object), *members[n].type);
   }
   if (before == '{') out += '{';
   out += '}';
+}
+
+void write_elements(std::string& out, const void* value, const container_layout& type) {
+  const bool is_object = type.key != nullptr;
+  char before = is_object ? '{' : '[';
+  const auto write_one = [&](const void* key, const void* element) {
+    out += std::exchange(before, ',');
+    if (is_object) write_value(out, key, *type.key), out += ':';
+    write_value(out, element, *type.element);
+    return true;
+  };
+  if (const element_reader read{write_one}; type.visit(value, &read) == 0) out += before;
+  out += is_object ? '}' : ']';
+}
+
+}  // namespace
+
+void write_value(std::string& out, const void* value, const value_layout& type) {
+  const auto& of = type.of;
+  switch (type.kind) {
+    case value_kind::boolean:
+      return void(out +=
+                  value_as<bool>(value) ? std::string_view{"true"} : std::string_view{"false"});
+    case value_kind::signed_integer:
+    case value_kind::bounded_integer: return write_number(out, load_signed(value, type.size));
+    case value_kind::unsigned_integer: return write_number(out, load_unsigned(value, type.size));
+    case value_kind::hundredths:
+      return write_number(out, static_cast<double>(value_as<hundredths>(value).value) / 100);
+    case value_kind::enumeration: return write_text(out, load_enum_name(value, type));
+    case value_kind::problem_code: return write_text(out, code_row_of(value_as<code>(value)).name);
+    case value_kind::text:
+    case value_kind::bounded_text: return write_text(out, value_as<std::string>(value));
+    case value_kind::text_view: return write_text(out, value_as<std::string_view>(value));
+    case value_kind::text_pointer: return write_text(out, value_as<const char*>(value));
+    case value_kind::currency: return write_text(out, value_as<currency>(value).text());
+    case value_kind::instant:
+      out += '"';
+      append_rfc3339(out, value_as<instant>(value));
+      return void(out += '"');
+    case value_kind::typed_id: return write_id(out, load_typed_id(value, type));
+    case value_kind::entity_id: return write_id(out, value_as<entity_id>(value));
+    case value_kind::money:
+    case value_kind::price: return write_money(out, value_as<money>(value));
+    case value_kind::meta_value:
+      return std::visit([&](const auto& one) { write_json(out, one); },
+                        value_as<meta_value>(value));
+    case value_kind::raw_json: return void(out += value_as<raw_json>(value).text);
+    case value_kind::optional:
+      if (const auto* held = of.optional.get(value))
+        return write_value(out, held, *of.optional.element);
+      return void(out += std::string_view{"null"});
+    case value_kind::sequence:
+    case value_kind::map: return write_elements(out, value, of.container);
+    case value_kind::record: return write_members(out, value, of.record.members, ~std::uint64_t{0});
+    case value_kind::partial:
+      return write_members(out, value, of.record.members, of.record.present_in(value));
+    case value_kind::own_writer: return of.write_json(out, value);
+    case value_kind::bytes:
+    case value_kind::pair:
+    case value_kind::variant: break;
+  }
+  fail("a value that is written as JSON has a JSON form");
 }
 
 }  // namespace resalehub::json_text

@@ -6,11 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "base/bounded.hpp"
-#include "base/id.hpp"
-#include "base/money.hpp"
-#include "base/problem.hpp"
-#include "base/time.hpp"
+#include "base/value_layout.hpp"
 
 namespace resalehub::json_text {
 
@@ -19,11 +15,6 @@ void write_text(std::string& out, std::string_view value);
 void write_signed(std::string& out, std::int64_t value);
 void write_unsigned(std::string& out, std::uint64_t value);
 
-void write(std::string& out, const entity_id& value);  ///< writes null for an empty id
-void write(std::string& out, const hundredths& value);
-void write(std::string& out, const instant& value);
-void write(std::string& out, const currency& value);
-void write(std::string& out, const money& value);
-void write(std::string& out, const meta_value& value);
+void write_value(std::string& out, const void* value, const value_layout& type);
 
 }  // namespace resalehub::json_text

@@ -8,32 +8,51 @@
 /// an id is 22 bytes (entity_id) or 18 (id of one kind); an empty optional is nil.
 ///
 /// `verify` compares index rows by their bytes, so a new member must not change the rows that an
-/// earlier version has written. A struct lists such members in `packed_only_if_set`: they are left
-/// out while they are empty, 0 or false. This has no effect on a group or a variant's alternative.
+/// earlier version has written: a `since_format` is left out while it is empty. The members that a
+/// struct lists in `packed_only_if_set` are left out while they are empty, 0 or false, except in a
+/// group or a variant's alternative.
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
 #include "base/check.hpp"
+#include "base/message_pack_bytes.hpp"
+#include "base/value_layout.hpp"
 
 namespace resalehub {
 
+namespace packing {
+
+void put_value(std::string& out, const void* value, const value_layout& type);
+std::string packed_value(const void* value, const value_layout& type);
+std::string packed_alternative(std::string_view name, const void* value, const value_layout& type);
+/// Returns the newest `since_format` of the parts that it has read, or nothing if it has failed.
+std::optional<std::uint32_t> unpack_value(std::string_view bytes, void* value,
+                                          const value_layout& type);
+
+}  // namespace packing
+
 /// Appends the encoding of `value`.
 template <class T>
-void pack(std::string& out, const T& value);
+void pack(std::string& out, const T& value) {
+  packing::put_value(out, &value, *layout_of<T>);
+}
 
 template <class T>
 std::string packed(const T& value) {
-  std::string out;
-  out.reserve(256);
-  pack(out, value);
-  return out;
+  return packing::packed_value(&value, *layout_of<T>);
 }
 
 /// Returns the encoding of a `Variant` that holds `value`. Unlike `packed(Variant{value})`, it does
-/// not copy the value, and does not compile the encoders of the other alternatives.
+/// not copy the value, and does not compile the layouts of the other alternatives.
 template <class Variant, class Alternative>
-std::string packed_as(const Alternative& value);
+std::string packed_as(const Alternative& value) {
+  if constexpr (boost::mp11::mp_contains<Variant, Alternative>::value)
+    return packing::packed_alternative(layout_detail::alternative_name<Alternative>, &value,
+                                       *layout_of<Alternative>);
+  else return packed<Variant>(value);
+}
 
 /// MessagePack never uses this byte, with which the compact form starts.
 inline constexpr char compact_marker = '\xC1';
@@ -48,7 +67,16 @@ std::string to_compact_form(std::string packed_bytes);
 /// `value` is then unspecified. Lengths in the input are checked against its size, so that damaged
 /// bytes cannot cause a huge allocation.
 template <class T>
-[[nodiscard]] bool unpack(std::string_view bytes, T& value);
+[[nodiscard]] bool unpack(std::string_view bytes, T& value) {
+  return packing::unpack_value(bytes, &value, *layout_of<T>).has_value();
+}
+
+/// Returns the newest `since_format` of the alternatives and fields in a packed T, or 0.
+template <class T>
+std::uint32_t format_needed_by(std::string_view bytes) {
+  T value{};
+  return packing::unpack_value(bytes, &value, *layout_of<T>).value_or(0);
+}
 
 /// Decodes bytes that this program has written. If it cannot, it aborts and names `invariant`.
 template <class T>
@@ -59,5 +87,3 @@ T unpack_trusted(std::string_view bytes, std::string_view invariant = "own bytes
 }
 
 }  // namespace resalehub
-
-#include "base/message_pack_detail.hpp"

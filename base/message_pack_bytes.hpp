@@ -2,14 +2,11 @@
 /// Reads and writes single MessagePack values. Use message_pack.hpp, which encodes any described
 /// type with these functions.
 
+#include <algorithm>
 #include <cstdint>
 #include <cstring>
 #include <string>
 #include <string_view>
-
-#include "base/id.hpp"
-#include "base/money.hpp"
-#include "base/problem.hpp"
 
 namespace resalehub::packing {
 
@@ -35,12 +32,14 @@ class message_pack_reader {
   std::string_view unread_bytes() const { return {at_, bytes_left()}; }
   /// Consumes the next value if it is nil. Otherwise returns false and consumes nothing.
   bool take_nil();
-  /// Consumes `bytes` if the input continues with them. Otherwise returns false and consumes
-  /// nothing.
-  bool take_if_equal(std::string_view bytes) {
-    if (bytes_left() < bytes.size() || std::memcmp(at_, bytes.data(), bytes.size()) != 0)
+  /// Consumes the next value if it is this text, and that has fewer than 32 bytes. Otherwise
+  /// returns false and consumes nothing.
+  bool take_if_short_text(std::string_view text) {
+    if (text.size() >= 32 || bytes_left() <= text.size() ||
+        *at_ != static_cast<char>(0xA0 | text.size()) ||
+        std::memcmp(at_ + 1, text.data(), text.size()) != 0)
       return false;
-    at_ += bytes.size();
+    at_ += 1 + text.size();
     return true;
   }
   bool read_bool(bool& value);
@@ -56,6 +55,10 @@ class message_pack_reader {
   enum class kind { number, text, array, map, other };
   kind peek_kind() const;
 
+  /// Keeps the newest `since_format` (data_format.hpp) of the values that were read.
+  void note_format(std::uint32_t format) { newest_format_ = std::max(newest_format_, format); }
+  std::uint32_t newest_format() const { return newest_format_; }
+
  private:
   bool skip_nested_value(int depth);
   bool read_big_endian(int size, std::uint64_t& value);
@@ -63,21 +66,7 @@ class message_pack_reader {
 
   const char* at_;
   const char* end_;
+  std::uint32_t newest_format_ = 0;
 };
-
-void put_value(std::string& out, const entity_id& value);
-void put_value(std::string& out, const request_id& value);
-void put_value(std::string& out, const currency& value);
-void put_value(std::string& out, const money& value);
-void put_value(std::string& out, const meta_value& value);
-void put_value(std::string& out, const problem& value);
-void put_typed_id(std::string& out, slot_number slot, const ulid& unique);
-bool take_value(message_pack_reader& in, entity_id& value);
-bool take_value(message_pack_reader& in, request_id& value);
-bool take_value(message_pack_reader& in, currency& value);
-bool take_value(message_pack_reader& in, money& value);
-bool take_value(message_pack_reader& in, meta_value& value);
-bool take_value(message_pack_reader& in, problem& value);
-bool take_typed_id(message_pack_reader& in, slot_number& slot, ulid& unique);
 
 }  // namespace resalehub::packing

@@ -15,8 +15,6 @@ using packing::message_pack_reader;
 
 constexpr int depth_max = 32;
 constexpr std::string_view hidden_value = "\"(hidden)\"";
-constexpr std::size_t entity_bytes = 22;
-constexpr std::size_t typed_id_bytes = 18;
 
 bool is_utf8_text(std::string_view bytes) {
   const auto* at = reinterpret_cast<const utf8proc_uint8_t*>(bytes.data());
@@ -39,16 +37,9 @@ std::string text_of_typed_id(slot_number slot, const ulid& unique) {
 /// Returns a binary value as the text of an id if it has the size of an id, because no other stored
 /// value has these sizes. Returns any other value in hexadecimal.
 std::string id_or_hexadecimal(std::string_view packed_bytes, std::string_view bytes) {
-  message_pack_reader again{packed_bytes};
-  entity_id any;
-  if (bytes.size() == entity_bytes && packing::take_value(again, any) &&
-      is_utf8_text(any.kind.text()))
+  if (entity_id any; unpack(packed_bytes, any) && is_utf8_text(any.kind.text()))
     return to_text(any);
-  slot_number slot = 0;
-  ulid unique{};
-  again = message_pack_reader{packed_bytes};
-  if (bytes.size() == typed_id_bytes && packing::take_typed_id(again, slot, unique))
-    return text_of_typed_id(slot, unique);
+  if (id<0> typed; unpack(packed_bytes, typed)) return text_of_typed_id(typed.slot, typed.unique);
   return to_hex(bytes);
 }
 
@@ -151,7 +142,7 @@ class json_printer {
     const auto rest = in.unread_bytes();
     std::string_view bytes;
     if (!in.read_binary(bytes)) return false;
-    write_text(out_, id_or_hexadecimal(rest, bytes));
+    write_text(out_, id_or_hexadecimal(rest.substr(0, rest.size() - in.bytes_left()), bytes));
     return true;
   }
 

@@ -10,7 +10,10 @@ namespace {
 
 /// Returns the name of a type's component in the API document: `a_b_name` for
 /// resalehub::a::b::name.
-std::string component_name(std::string_view qualified) {
+std::string component_name(std::string_view signature) {
+  // g++: "... [with T = a::b::c]"; clang: "... [T = a::b::c]"
+  const auto begin = signature.find("T = ") + 4;
+  auto qualified = signature.substr(begin, signature.find_first_of(";]", begin) - begin);
   std::string out;
   while (!qualified.empty()) {
     const auto colons = qualified.find("::");
@@ -115,24 +118,66 @@ json_schema named(std::string_view name, json_schema property) {
 
 }  // namespace schema_parts
 
-json_schema schema_registry::add_component(std::string_view qualified_name,
-                                           std::span<const member> members, bool is_partial,
+json_schema schema_registry::add_component(const record_layout& type, bool is_partial,
                                            schema_use use) {
   using namespace schema_parts;
-  auto name = component_name(qualified_name);
+  auto name = component_name(type.signature);
   if (use == schema_use::request) name += "_request";
   // The empty schema ends the recursion of a struct that contains itself.
   if (components_.try_emplace(name).second) {
     std::vector<json_schema> properties;
-    for (const auto& one : members) {
-      const auto schema = (this->*one.schema)(use);
-      properties.push_back(named(one.name, is_partial ? optional_schema(schema) : schema));
-      properties.back().is_required =
-          !is_partial && (use == schema_use::response || !one.is_optional);
+    for (const auto& one : type.members) {
+      const auto schema = of(*one.type, use);
+      const bool is_optional = type.has_defaults || one.type->kind == value_kind::optional;
+      properties.push_back(named(one.place.name, is_partial ? optional_schema(schema) : schema));
+      properties.back().is_required = !is_partial && (use == schema_use::response || !is_optional);
     }
     components_[name] = object_schema(std::move(properties), use);
   }
   return {.component = name};
+}
+
+json_schema schema_registry::of(const value_layout& type, schema_use use) {
+  using namespace schema_parts;
+  const auto& is = type.of;
+  switch (type.kind) {
+    case value_kind::boolean: return typed("boolean");
+    case value_kind::bounded_integer:
+      if (use == schema_use::response) return of<std::int64_t>(use);
+      [[fallthrough]];
+    case value_kind::signed_integer:
+    case value_kind::unsigned_integer: return integer_schema(is.bounds.low, is.bounds.high);
+    case value_kind::hundredths: return typed("number");
+    case value_kind::enumeration: return enum_schema(is.enumeration.names);
+    case value_kind::bounded_text:
+      if (use == schema_use::request)
+        return text_schema(static_cast<std::size_t>(is.bounds.low),
+                           static_cast<std::size_t>(is.bounds.high), is.bounds.form);
+      [[fallthrough]];
+    case value_kind::text:
+    case value_kind::text_view:
+    case value_kind::text_pointer:
+    case value_kind::problem_code: return typed("string");
+    case value_kind::raw_json:
+    case value_kind::meta_value: return {};
+    case value_kind::instant: return typed("string", "date-time");
+    case value_kind::currency: return currency_schema();
+    case value_kind::money: return amount_schema(schema_use::response);
+    case value_kind::price: return amount_schema(use);
+    case value_kind::entity_id: return id_schema({});
+    case value_kind::typed_id: return id_schema(kind_prefix{is.id_prefix});
+    case value_kind::optional: return optional_schema(of(*is.optional.element, use));
+    case value_kind::sequence: return container_schema("array", of(*is.container.element, use));
+    case value_kind::map: return container_schema("object", of(*is.container.element, use));
+    case value_kind::record:
+    case value_kind::partial:
+      return add_component(is.record, type.kind == value_kind::partial, use);
+    case value_kind::bytes:
+    case value_kind::pair:
+    case value_kind::variant:
+    case value_kind::own_writer: break;
+  }
+  fail("a type in the API has a schema");
 }
 
 json_schema schema_registry::amount_schema(schema_use use) {

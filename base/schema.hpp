@@ -3,7 +3,6 @@
 /// struct becomes a named component. The gateway uses it once, when it starts.
 
 #include <cstdint>
-#include <limits>
 #include <map>
 #include <optional>
 #include <string>
@@ -12,7 +11,6 @@
 #include <vector>
 
 #include "base/json.hpp"
-#include "base/type_traits.hpp"
 
 namespace resalehub {
 
@@ -60,13 +58,6 @@ json_schema container_schema(std::string_view type, json_schema element);
 json_schema object_schema(std::vector<json_schema> properties, schema_use use);
 json_schema named(std::string_view name, json_schema property);
 
-template <class T>
-constexpr std::string_view qualified_name() {
-  std::string_view whole = __PRETTY_FUNCTION__;
-  const auto begin = whole.find("T = ") + 4;
-  return whole.substr(begin, whole.find_first_of(";]", begin) - begin);
-}
-
 }  // namespace schema_parts
 
 /// Collects the schemas of one API document. A struct that is used in requests and in responses has
@@ -76,91 +67,20 @@ class schema_registry {
   /// Returns the schema of T. For a struct this is a reference to a component, which this call
   /// adds.
   template <class T>
-  json_schema of(schema_use use);
+  json_schema of(schema_use use) {
+    return of(*layout_of<T>, use);
+  }
 
   const std::map<std::string, json_schema>& components() const { return components_; }
 
  private:
-  struct member {
-    std::string_view name;
-    json_schema (schema_registry::*schema)(schema_use);
-    bool is_optional;
-  };
-  template <class... Types>
-  static constexpr std::array<member, sizeof...(Types)> make_members(
-      [[maybe_unused]] const member_list<Types...>& members, [[maybe_unused]] bool has_defaults) {
-    [[maybe_unused]] std::size_t n = 0;
-    return {member{members.places[n++].name, &schema_registry::of<Types>,
-                   has_defaults || is_optional<Types>}...};
-  }
-  template <class T>
-  json_schema struct_schema(std::string_view qualified_name, bool is_partial, schema_use use) {
-    static constexpr auto members = make_members(members_of<T>, struct_with_defaults<T>);
-    return add_component(qualified_name, members, is_partial, use);
-  }
+  json_schema of(const value_layout& type, schema_use use);
   /// Adds the component of a struct if it is missing, and returns a reference to it.
-  json_schema add_component(std::string_view qualified_name, std::span<const member> members,
-                            bool is_partial, schema_use use);
+  json_schema add_component(const record_layout& type, bool is_partial, schema_use use);
   /// Returns the component `price` for requests, and `money` for responses.
   json_schema amount_schema(schema_use use);
 
   std::map<std::string, json_schema> components_;
 };
-
-template <class T>
-json_schema schema_registry::of(schema_use use) {
-  using namespace schema_parts;
-  if constexpr (std::is_same_v<T, bool>) {
-    return typed("boolean");
-  } else if constexpr (is_personal<T>) {
-    return of<typename T::unmarked_type>(use);
-  } else if constexpr (described_enum<T>) {
-    return enum_schema(enum_names<T>);
-  } else if constexpr (std::is_integral_v<T>) {
-    using limits = std::numeric_limits<T>;
-    constexpr bool wide = sizeof(T) > 4;
-    return integer_schema(
-        std::is_unsigned_v<T> ? 0
-        : wide                ? -json_text::safe_integer_max
-                              : std::int64_t{limits::min()},
-        wide ? json_text::safe_integer_max : static_cast<std::int64_t>(limits::max()));
-  } else if constexpr (std::is_same_v<T, hundredths>) {
-    return typed("number");
-  } else if constexpr (std::is_same_v<T, std::string> || std::is_same_v<T, code>) {
-    return typed("string");
-  } else if constexpr (std::is_same_v<T, raw_json> || std::is_same_v<T, meta_value>) {
-    return {};
-  } else if constexpr (std::is_same_v<T, instant>) {
-    return typed("string", "date-time");
-  } else if constexpr (std::is_same_v<T, milliseconds>) {
-    return integer_schema(0, json_text::safe_integer_max);
-  } else if constexpr (std::is_same_v<T, currency>) {
-    return currency_schema();
-  } else if constexpr (std::is_same_v<T, money>) {
-    return amount_schema(schema_use::response);
-  } else if constexpr (std::is_same_v<T, price>) {
-    return amount_schema(use);
-  } else if constexpr (std::is_same_v<T, entity_id>) {
-    return id_schema({});
-  } else if constexpr (is_typed_id<T>) {
-    return id_schema(T::kind);
-  } else if constexpr (is_text<T>) {
-    return use == schema_use::request ? text_schema(T::min, T::max, T::form) : of<std::string>(use);
-  } else if constexpr (is_bounded_integer<T>) {
-    return use == schema_use::request ? integer_schema(T::low, T::high) : of<std::int64_t>(use);
-  } else if constexpr (is_optional<T>) {
-    return optional_schema(of<typename T::value_type>(use));
-  } else if constexpr (is_sequence<T>) {
-    return container_schema("array", of<typename T::value_type>(use));
-  } else if constexpr (is_map<T>) {
-    return container_schema("object", of<typename T::mapped_type>(use));
-  } else if constexpr (is_partial<T>) {
-    return struct_schema<typename T::full_struct>(qualified_name<T>(), true, use);
-  } else if constexpr (encodable_struct<T>) {
-    return struct_schema<T>(qualified_name<T>(), false, use);
-  } else {
-    static_assert(always_false<T>, "this type has no schema: use RESALEHUB_DESCRIBE");
-  }
-}
 
 }  // namespace resalehub

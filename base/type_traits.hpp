@@ -1,6 +1,6 @@
 #pragma once
-/// Classifies types for the encoders (JSON, MessagePack) and the API schema: containers, optionals,
-/// ids, bounded values, partial structs.
+/// Classifies types for the code that walks described values: containers, optionals, ids, partial
+/// structs.
 
 #include <array>
 #include <cstdint>
@@ -43,6 +43,25 @@ template <class T>
 inline constexpr bool is_optional = false;
 template <class T>
 inline constexpr bool is_optional<std::optional<T>> = true;
+
+/// An optional field that this data format has added (data_format.hpp). Packed bytes leave it out
+/// while it is empty.
+template <std::uint32_t Format, class T>
+struct since_format : std::optional<T> {
+  using std::optional<T>::optional;
+  friend bool operator==(const since_format& a, const since_format& b) {
+    return a.has_value() == b.has_value() && (!a || *a == *b);
+  }
+};
+template <std::uint32_t Format, class T>
+inline constexpr bool is_optional<since_format<Format, T>> = true;
+/// The format that a command or a query declares, or 0.
+template <class T>
+inline constexpr std::uint32_t declared_format = 0;
+template <class T>
+requires std::is_integral_v<decltype(T::since_format)>
+inline constexpr std::uint32_t declared_format<T> = T::since_format;
+
 template <class T>
 inline constexpr bool is_pair = false;
 template <class A, class B>
@@ -51,28 +70,11 @@ template <class T>
 inline constexpr bool is_typed_id = false;
 template <std::uint32_t Prefix>
 inline constexpr bool is_typed_id<id<Prefix>> = true;
-template <class T>
-inline constexpr bool is_bytes = false;
-template <std::size_t Size>
-inline constexpr bool is_bytes<std::array<std::uint8_t, Size>> = true;
-template <class T>
-inline constexpr bool is_text = false;
-template <std::size_t Min, std::size_t Max, text_form Form>
-inline constexpr bool is_text<text<Min, Max, Form>> = true;
-template <class T>
-inline constexpr bool is_bounded_integer = false;
-template <std::int64_t Low, std::int64_t High>
-inline constexpr bool is_bounded_integer<bounded_integer<Low, High>> = true;
-template <class T>
-inline constexpr bool is_bounded = is_text<T> || is_bounded_integer<T> || std::is_same_v<T, price>;
 
 /// True for a partial<T>, and for a struct that inherits from one to have a name of its own.
 template <class T>
 inline constexpr bool is_partial = requires {
   requires std::is_base_of_v<partial<typename T::full_struct>, T>;
 };
-
-template <class T>
-inline constexpr bool always_false = false;
 
 }  // namespace resalehub

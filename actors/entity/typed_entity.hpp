@@ -259,7 +259,7 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
   std::vector<command_description> commands() const override {
     std::vector<command_description> all;
     if constexpr (requires(const Command& command) { senders_of(state_, command); }) {
-      for (const auto& one : packing::alternative_codecs<Command>) {
+      for (const auto& one : layout_of<Command>->of.variant.alternatives) {
         Command command{};
         one.emplace(&command);
         all.push_back({.name = one.name, .sent_by = senders_of(state_, command)});

@@ -167,8 +167,8 @@ class well_known_names {
   well_known_names() {
     add_words(one_byte_names);
     check(items_.size() == one_byte_name_count, "each tag for a name has a name");
-    packing::put_value(items_.emplace_back(), entity_id{});
-    packing::put_typed_id(items_.emplace_back(), 0, {});
+    pack(items_.emplace_back(), entity_id{});
+    pack(items_.emplace_back(), id<0>{});
     add_words(two_byte_names);
     for (const auto& item : items_) {
       ends_.push_back(ends_of(item));

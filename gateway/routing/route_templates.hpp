@@ -1,8 +1,8 @@
 #pragma once
 /// Templates with which the files in gateway/api/ write their routes: a route names the C++ types
 /// of its bodies, and the command or query that it passes to an entity. Include this file only
-/// there, because it is slow to compile: it instantiates the JSON and MessagePack code of every
-/// type that a route names.
+/// there, because it is slow to compile: it instantiates the layout of every type that a route
+/// names.
 
 #include <memory>
 #include <string>
@@ -20,12 +20,24 @@ namespace resalehub {
 
 struct empty_body {};  ///< for requests whose body is {} or missing
 
+template <class Body>
+void delete_body(void* body) {
+  delete static_cast<Body*>(body);
+}
+/// Owns `body`. It avoids std::make_shared, which compiles a control block for each type.
+inline result<std::shared_ptr<const void>> read_body(std::string_view json,
+                                                     const value_layout& type, void* body,
+                                                     void (*remove)(void*)) {
+  std::shared_ptr<const void> owner{body, remove};
+  TRY_VOID(json_text::read_into(json, json_text::text_source::client, body, type));
+  return owner;
+}
+
 template <class Body, bool MayBeAbsent = std::is_empty_v<Body>>
 inline constexpr body_type json_body{
     .may_be_absent = MayBeAbsent,
     .read = [](std::string_view json) -> result<std::shared_ptr<const void>> {
-      TRY(body, from_json<Body>(json));
-      return std::shared_ptr<const void>{std::make_shared<Body>(std::move(body))};
+      return read_body(json, *layout_of<Body>, new Body{}, delete_body<Body>);
     },
     .canonical = [](const void* body) { return to_json(*static_cast<const Body*>(body)); },
     .schema = [](schema_registry& schemas) { return schemas.of<Body>(schema_use::request); }};

@@ -9,7 +9,7 @@ namespace {
 
 enum opcode : std::uint8_t {
   continuation = 0,
-  text = 1,
+  text_frame = 1,
   binary = 2,
   close = 8,
   ping = 9,
@@ -92,7 +92,7 @@ bool frame_validator::start_frame(unsigned char byte, std::int64_t now_us) {
   has_reserved_bits_ = (byte & 0x70) != 0;
   if (opcode_ == ping || opcode_ == pong) return check_control_frame_rate(now_us);
   if (opcode_ == close) close_payload_.clear();
-  if (opcode_ != continuation && opcode_ != text) return true;
+  if (opcode_ != continuation && opcode_ != text_frame) return true;
   bool last = (byte & 0x80) != 0;
   if (++fragments_ > limits_.websocket_fragments)
     return refuse(4400, "The message has too many fragments.");

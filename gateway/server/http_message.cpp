@@ -45,7 +45,7 @@ void write_problem_meta_json(std::string& out, const std::vector<meta_entry>& me
     out += std::exchange(before, ',');
     write_text(out, entry.name);
     out += ':';
-    json_text::write(out, entry.value);
+    json_text::write_value(out, &entry.value, *layout_of<meta_value>);
   }
   out += '}';
 }

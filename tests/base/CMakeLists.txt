@@ -15,4 +15,5 @@ resalehub_test(base
   schema_test.cpp
   time_test.cpp
   trace_context_test.cpp
+  value_layout_test.cpp
 )

@@ -18,8 +18,10 @@ set(parsers
   base/message_pack_json.cpp
   base/money.cpp
   base/packing/compact_form.cpp
+  base/packing/packed_values.cpp
   base/problem.cpp
   base/time.cpp
+  base/value_layout.cpp
   cluster/network/link_frames.cpp
   gateway/api/catalog/imports/code_pages.cpp
   gateway/api/catalog/imports/csv.cpp

@@ -13,7 +13,7 @@ inline constexpr parameter_spec restore_id_parameter{
     .description =
         "The header Restore-Id of the response from which you have `after`. The request "
         "fails if the market was restored since then.",
-    .high = json_text::safe_integer_max};
+    .high = safe_integer_max};
 
 bool was_restored(const request_context& context);
 

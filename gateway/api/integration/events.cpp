@@ -18,7 +18,7 @@ constexpr std::size_t filtered_events_per_page = 1'000;
 constexpr parameter_spec after_event_parameter{.name = "after",
                                                .kind = parameter_kind::integer,
                                                .description = "Only events with a greater `seq`.",
-                                               .high = json_text::safe_integer_max};
+                                               .high = safe_integer_max};
 constexpr parameter_spec event_types_parameter{
     .name = "types",
     .description = "Only these types, separated by commas: `listing.*,order.placed`."};

@@ -30,7 +30,7 @@ std::vector<std::pair<entity_id, Command>> every_admitted_command(const State& s
                                        nth<departure::departure_id>(1),
                                        nth<departure::departure_id>(2)};
   std::vector<std::pair<entity_id, Command>> all;
-  for (const auto& codec : packing::alternative_codecs<Command>) {
+  for (const auto& codec : layout_of<Command>->of.variant.alternatives) {
     Command one{};
     codec.emplace(&one);
     const auto before = all.size();

@@ -31,7 +31,7 @@ result<Record> read_record(const json_text::document& line,
                            json_text::text_source source = json_text::text_source::client) {
   Record record{};
   json_text::json_reader reader{line, source};
-  json_text::read(reader, 0, json_text::path{}, record);
+  reader.read(0, json_text::path{}, &record, *layout_of<Record>);
   TRY_VOID(reader.combined_problem());
   return record;
 }
