@@ -28,7 +28,13 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     -fno-tree-vectorize -fno-gcse -fno-thread-jumps -fno-ipa-icf -fno-schedule-insns2
     -fno-expensive-optimizations -fno-inline-functions)
   list(TRANSFORM without_slow_passes REPLACE ".+" "$<$<NOT:$<BOOL:$<TARGET_PROPERTY:IS_HOT>>>:\\0>")
-  list(APPEND optimisation ${without_slow_passes})
+  # Cold code has few loops and computes little, so it also does without these.
+  set(without_more_passes -fno-tree-loop-optimize -fno-move-loop-invariants -fno-if-conversion
+    -fno-if-conversion2 -fno-tree-reassoc -fno-tree-slsr -fno-tree-sink -fno-tree-dse -fno-dse
+    -fno-forward-propagate -fno-cprop-registers -fno-shrink-wrap -fno-ipa-modref
+    -fno-ipa-reference -fno-inline-functions-called-once)
+  list(TRANSFORM without_more_passes REPLACE ".+" "$<${is_cold}:\\0>")
+  list(APPEND optimisation ${without_slow_passes} ${without_more_passes})
   # g++ collects its own garbage later: about 5 % faster for 250 MB more memory, with the same output.
   target_compile_options(resalehub_flags INTERFACE --param=ggc-min-heapsize=524288)
 endif()
@@ -82,11 +88,12 @@ add_subdirectory(cluster)
 add_subdirectory(gateway)
 add_subdirectory(app)
 
-# Precompiles a header for the library `owner` and for the other targets given, whose units would
-# each spend seconds on it. The targets must agree in IS_COLD and IS_HOT, because a precompiled
+# Precompiles a list of headers for the target `owner` and for the other targets given, whose units would
+# each spend seconds on them. The targets must agree in IS_COLD and IS_HOT, because a precompiled
 # header must have the optimisation options of its users.
-function(share_header header owner)
-  target_precompile_headers(${owner} PRIVATE <${header}>)
+function(share_header headers owner)
+  list(TRANSFORM headers REPLACE ".+" "<\\0>")
+  target_precompile_headers(${owner} PRIVATE ${headers})
   foreach(target IN LISTS ARGN)
     target_precompile_headers(${target} REUSE_FROM ${owner})
   endforeach()
@@ -101,6 +108,12 @@ endif()
 # -- tests and benchmarks -----------------------------------------------------------------------------
 add_subdirectory(tests)
 add_subdirectory(bench)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  share_header("catch2/catch.hpp;actors/entity/typed_entity.hpp" runtime_test
+    actors_test cluster_test placement_test kit_test fault_matrix_test simulated_cluster_test)
+  share_header("catch2/catch.hpp;tests/support/gateway_fixture.hpp" gateway_test)
+  target_precompile_headers(simulation_breakable REUSE_FROM resalehub_actors)
+endif()
 
 # The debug build compiles each source by itself, so that it rebuilds quickly after an edit.
 if(NOT RESALEHUB_DEBUG)

@@ -33,6 +33,8 @@ add_library(resalehub_placement STATIC
 )
 target_link_libraries(resalehub_placement PUBLIC resalehub_runtime)
 set_target_properties(resalehub_placement PROPERTIES IS_COLD ON)
+# With the few passes for cold code, g++ 12 takes a swapped std::variant for uninitialised.
+target_compile_options(resalehub_placement PRIVATE -Wno-maybe-uninitialized)
 
 # A node: Raft groups, partitions, request forwarding, joining.
 add_library(resalehub_cluster STATIC

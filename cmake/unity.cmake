@@ -8,6 +8,8 @@ set(whole_folders "actors/runtime|actors/trade|app|tests/gateway/api|tests/simul
 set(small_folders "actors(/market|/promotion|/shipping)?|gateway(/api/(market|promotion|shared))?")
 # Each of these folders is split into two units, so that a rebuild after an edit is quick.
 set(large_folders "gateway/api/(accounts|catalog|trade)")
+# For the same reason, the sources whose paths begin like this are a unit of their own.
+set(large_subjects "actors/trade/order")
 
 function(compile_folders_as_units target)
   get_target_property(sources ${target} SOURCES)
@@ -15,6 +17,10 @@ function(compile_folders_as_units target)
   set(turn 0)
   foreach(source IN LISTS sources)
     cmake_path(ABSOLUTE_PATH source BASE_DIRECTORY ${base} NORMALIZE)
+    get_source_file_property(own_group ${source} TARGET_DIRECTORY ${target} UNITY_GROUP)
+    if(own_group STREQUAL "breakable")
+      continue()
+    endif()
     cmake_path(GET source PARENT_PATH folder)
     cmake_path(RELATIVE_PATH folder BASE_DIRECTORY ${CMAKE_SOURCE_DIR})
     string(REGEX REPLACE "^(${whole_folders})/.*" "\\1" folder "${folder}")
@@ -23,6 +29,8 @@ function(compile_folders_as_units target)
     if(folder MATCHES "^(${large_folders})$")
       math(EXPR turn "1 - ${turn}")
       string(APPEND group ${turn})
+    elseif(source MATCHES "/(${large_subjects})[^/]*$")
+      cmake_path(GET CMAKE_MATCH_1 FILENAME group)
     endif()
     set_source_files_properties(${source} TARGET_DIRECTORY ${target}
                                 PROPERTIES UNITY_GROUP ${group})

@@ -10,7 +10,7 @@ These are the kinds of jobs:
 - The shop: its unit tests (web/tests/), and tests/browser/*/test_*.py in Chromium.
 - Simulated clusters: FOLDER/tests/simulation/simulation, with 200 seeds and with the runs of
   tests/simulation/regressions.txt. Each run counts as a test.
-- Broken variants of the product, which the simulation must detect: `simulation --broken`.
+- Broken variants of the product, which the simulation must detect: simulation_breakable.
 
 tests/schedule.py decides when each job starts. A run of all tests writes the time of each job to
 FOLDER/test-results/times.txt.
@@ -294,7 +294,7 @@ def simulation_jobs(folder, sanitizer, name, output):
 def broken_jobs(folder, sanitizer, name, output):
     """Checks that the simulation finds bugs: each of these broken variants must fail within
     BROKEN_SEEDS_MAX seeds. Then it counts as passed."""
-    program = ROOT / folder / "tests" / "simulation" / "simulation"
+    program = ROOT / folder / "tests" / "simulation" / "simulation_breakable"
     if sanitizer or not program.exists() or name not in ("", "broken", "simulation"):
         return
     for variant in itertools.chain(*BROKEN_VARIANTS.values()):

@@ -123,10 +123,10 @@ set(breakable_rules
   actors/trade/offer_items.cpp
 )
 list(TRANSFORM breakable_rules PREPEND ${PROJECT_SOURCE_DIR}/)
-# In their library these need object files of their own, which the linker can leave out.
-set_source_files_properties(${breakable_rules} TARGET_DIRECTORY resalehub_actors
-                            PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 add_executable(simulation_breakable runner/broken_variant_runner.cpp ${breakable_rules})
+# In their library these need an object file of their own, which the linker can leave out.
+set_source_files_properties(${breakable_rules} TARGET_DIRECTORY resalehub_actors simulation_breakable
+                            PROPERTIES UNITY_GROUP breakable)
 foreach(library IN ITEMS resalehub_storage resalehub_runtime resalehub_cluster)
   get_target_property(sources ${library} SOURCES)
   get_target_property(folder ${library} SOURCE_DIR)
@@ -157,6 +157,25 @@ target_include_directories(resalehub_kit PUBLIC ${old_includes})
 add_executable(kit_test example/account_test.cpp kit/kit_test.cpp
   old_kit/account.cpp old_kit/account_test.cpp old_kit/old_calls_test.cpp)
 target_link_libraries(kit_test PRIVATE resalehub_test_main resalehub_kit)
+# The example of each release must pass with today's kit. `kit_test` runs those that equal today's.
+file(GLOB releases CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/releases/*.tar.xz)
+foreach(archive IN LISTS releases)
+  cmake_path(GET archive STEM release)
+  set(kit ${CMAKE_CURRENT_BINARY_DIR}/${release}/kit)
+  file(ARCHIVE_EXTRACT INPUT ${archive} DESTINATION ${release})
+  file(GLOB_RECURSE example RELATIVE ${kit} ${kit}/*)
+  foreach(path IN LISTS example)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${path})
+    file(SHA256 ${kit}/${path} released)
+    file(SHA256 ${PROJECT_SOURCE_DIR}/${path} current)
+    if(NOT released STREQUAL current AND NOT TARGET kit_${release}_test)
+      file(GLOB_RECURSE sources ${kit}/*.cpp)
+      add_executable(kit_${release}_test ${sources})
+      target_include_directories(kit_${release}_test BEFORE PRIVATE ${kit})
+      target_link_libraries(kit_${release}_test PRIVATE resalehub_test_main resalehub_kit)
+    endif()
+  endforeach()
+endforeach()
 add_executable(fault_matrix_test scenarios/fault_matrix_test.cpp)
 target_link_libraries(fault_matrix_test PRIVATE resalehub_test_main resalehub_kit)
 target_compile_definitions(fault_matrix_test PRIVATE RESALEHUB_DOCS="${CMAKE_SOURCE_DIR}/docs")
