@@ -14,7 +14,8 @@ from playwright.sync_api import expect, sync_playwright
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path += [str(ROOT / "tests" / "process"), str(ROOT / "deploy")]
 
-from harness import books, surroundings  # noqa: E402
+import surroundings  # noqa: E402
+from harness import books  # noqa: E402
 from harness.node import Node  # noqa: E402
 from harness.story import PASSWORD, Market  # noqa: E402
 from harness.waiting import TIMEOUT_FACTOR  # noqa: E402

@@ -7,7 +7,8 @@ import pytest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
-from harness import books, surroundings  # noqa: E402
+import surroundings  # noqa: E402
+from harness import books  # noqa: E402
 from harness.document import check_every_response, document_of  # noqa: E402
 from harness.node import Node  # noqa: E402
 from harness.shims import ShiftedClock  # noqa: E402

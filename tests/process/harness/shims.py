@@ -45,7 +45,9 @@ class Shim:
         return struct.unpack_from("q", self.shared, 8 * number)[0]
 
     def set_word(self, value, number=0):
-        struct.pack_into("q", self.shared, 8 * number, value)
+        # One store: struct.pack_into would first write zeros, which a node could read.
+        with memoryview(self.shared) as view, view.cast("q") as words:
+            words[number] = value
 
     def __enter__(self):
         return self

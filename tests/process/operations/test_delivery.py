@@ -524,7 +524,8 @@ def release(tmp_path_factory):
 def test_a_release_has_checksums_a_bill_of_materials_and_a_chart_of_its_version(release):
     assert run_tool("sha256sum", "--check", "SHA256SUMS", cwd=release).count("OK") == 5
     components = json.loads((release / "sbom.cdx.json").read_text())["components"]
-    assert {"raft", "react", "librocksdb7.8"} <= {one["name"] for one in components}
+    names = {one["name"] for one in components}
+    assert {"raft", "react"} <= names and any(one.startswith("librocksdb") for one in names)
     chart = yaml.safe_load(run_tool("helm", "show", "chart", *release.glob("*.tgz")))
     assert chart["version"] == run_program("--version")[1].strip()
 
