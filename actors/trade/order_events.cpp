@@ -245,7 +245,11 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
              accounts);
   } else if (entry.type == milestone::placed) {
     const money earning{ledger::shares_of(sale_of(s)).earning, s.details.total.currency};
-    feed.add(placed_types["order.placed"], {.order = data, .seller_gets = earning}, accounts);
+    feed.add(placed_types["order.placed"],
+             {.order = data,
+              .seller_gets = earning,
+              .is_earning_held = s.details.terms.holds_until_completed},
+             accounts);
     feed.add(types["order.paid"], data, accounts);
   } else {
     feed.add(event_name<event_data>{name}, data, accounts);

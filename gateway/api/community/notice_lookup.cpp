@@ -101,7 +101,6 @@ void take_facts(notice_lookup& to, const std::vector<order::history_entry>& hist
 void take_facts(notice_lookup& to, const order::view& sold) {
   const bool is_seller = to.of->reader == sold.seller_id;
   to.person = is_seller ? sold.buyer_id : sold.seller_id;
-  to.facts.is_earning_held = sold.holds_until_completed;
   if (const auto& address = sold.fulfilment.address; address && is_seller) {
     to.facts.town = address->city.value;
     to.facts.country = address->country.value;

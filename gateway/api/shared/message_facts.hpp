@@ -24,8 +24,6 @@ struct notice_facts {
   std::optional<picture_id> picture = {};
   std::string town = {};     ///< to which the parcel goes
   std::string country = {};  ///< of the town, such as "DE"
-  /// The seller's earning stays pending during the order's return period.
-  bool is_earning_held = false;
 };
 
 /// Calls `done` once, on any thread, with the facts of each notice of the message.
