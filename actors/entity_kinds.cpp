@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 
 namespace resalehub {
 
@@ -46,6 +47,15 @@ row_slot_rule find_index_rule(std::string_view name) {
   }();
   const auto found = rules.find(name);
   return found == rules.end() ? nullptr : found->second;
+}
+
+std::vector<std::uint32_t> list_filled_formats() {
+  std::set<std::uint32_t> formats{first_figures_format};
+  for (const auto& one : later_figures) formats.insert(one.since_format);
+  for (const auto& kind : entity_kinds())
+    for (const auto& index : kind.indexes)
+      if (index.since_format != 0) formats.insert(index.since_format);
+  return {formats.begin(), formats.end()};
 }
 
 }  // namespace resalehub

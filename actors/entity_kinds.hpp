@@ -14,5 +14,7 @@ std::span<const entity_kind> entity_kinds();
 const entity_kind* find_entity_kind(kind_prefix prefix);
 /// The `index_rule_lookup` for the indexes of all kinds.
 row_slot_rule find_index_rule(std::string_view name);
+/// Returns `host_limits::filled_formats` for the indexes and figures of all kinds.
+std::vector<std::uint32_t> list_filled_formats();
 
 }  // namespace resalehub

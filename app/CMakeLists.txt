@@ -1,3 +1,20 @@
+# Git appends to the log of HEAD at each commit and checkout.
+execute_process(COMMAND git --git-dir=.git rev-parse --path-format=absolute --git-path logs/HEAD
+                WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} OUTPUT_VARIABLE head_log
+                OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+if(NOT EXISTS "${head_log}")
+  set(head_log "")
+endif()
+set(identity ${CMAKE_CURRENT_BINARY_DIR}/build_identity.cpp)
+set(identity_script ${PROJECT_SOURCE_DIR}/cmake/build_identity.cmake)
+add_custom_command(
+  OUTPUT ${identity}
+  COMMAND ${CMAKE_COMMAND} -DOUTPUT=${identity} -DVERSION=${PROJECT_VERSION} -P ${identity_script}
+  DEPENDS ${identity_script} ${head_log}
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+  VERBATIM)
+add_library(resalehub_build_identity STATIC ${identity})
+
 # The subcommands that do not run a node. They are a library, so that tests can link them.
 add_library(resalehub_commands STATIC
   admin_client.cpp
@@ -29,9 +46,9 @@ add_library(resalehub_commands STATIC
   sharetribe/transactions.cpp
   sharetribe/users.cpp
 )
-target_compile_definitions(resalehub_commands PRIVATE RESALEHUB_VERSION="${PROJECT_VERSION}")
 target_link_libraries(resalehub_commands
-  PUBLIC resalehub_config resalehub_network resalehub_providers PRIVATE resalehub_gateway)
+  PUBLIC resalehub_config resalehub_network resalehub_providers PRIVATE resalehub_gateway
+  PUBLIC resalehub_build_identity)
 
 add_executable(resalehub
   backup/backup_command.cpp

@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 
+#include "app/build_identity.hpp"
 #include "app/console.hpp"
 #include "config/options.hpp"
 
@@ -435,7 +436,7 @@ void add_ctl_command(CLI::App& app, const options& defaults, command_line& into)
 
 std::optional<int> parse_command_line(int count, const char* const* words, command_line& into) {
   CLI::App app{"Resale Hub, a server for a second-hand marketplace"};
-  app.set_version_flag("--version", RESALEHUB_VERSION);
+  app.set_version_flag("--version", program_version);
   app.require_subcommand(1);
   const options defaults;
   add_serve_config_and_cluster_commands(app, defaults, into);

@@ -14,6 +14,7 @@
 
 #include "app/backup/backup_location.hpp"
 #include "app/backup/backup_schedule.hpp"
+#include "app/build_identity.hpp"
 #include "app/console.hpp"
 #include "app/doctor_providers.hpp"
 #include "app/format2/migrate_command.hpp"
@@ -157,6 +158,10 @@ void diagnose_market(const start_report& start, diagnosis& out) {
   if (start.market.empty()) return;
   const auto& payments = start.identity->market.payments;
   out.recommend(true, "market " + start.market, {});
+  out.recommend(start.identity->format >= oldest_written_format,
+                "data format " + std::to_string(start.identity->format),
+                "The next start upgrades the data, and older versions cannot open it afterwards. "
+                "Create a backup, and stop all nodes first.");
   out.recommend(payments.is_recorded(),
                 "payment mode: " + (payments.is_recorded() ? payments.text() : "not recorded"),
                 "The next start compares the stored payments with the options, and records it.");
@@ -200,6 +205,7 @@ int run_doctor(const command_line& line, const options& set, clock_port& clock,
     out.require(false, *advice, {});
     return exit_refused;
   }
+  out.require(true, std::string{"version "} + program_version + ", commit " + program_commit, {});
   const auto start = check_start(set, clock, entropy);
   for (const auto& fault : start.faults) out.require(false, fault, {});
   for (const auto& warning : start.warnings) out.recommend(false, warning, {});

@@ -34,7 +34,7 @@ void owner_invitation::tick() {
   if (search_->at == found_nobody) {
     search_->at = finished;
     print(std::string{invitation_start} + link_);
-  } else if (search_->at == due && has_market_settings(entities_.cluster_format())) {
+  } else if (search_->at == due) {
     search_->at = running;
     entities_.list({.index = std::string{user::staff_index},
                     .limit = 1,

@@ -15,6 +15,7 @@
 #include "actors/market/settings_copy.hpp"
 #include "app/backup/backup_schedule.hpp"
 #include "app/backup/backup_store.hpp"
+#include "app/build_identity.hpp"
 #include "app/console.hpp"
 #include "app/external_services.hpp"
 #include "app/format2/migrate_command.hpp"
@@ -123,6 +124,12 @@ class server {
   market::settings_copy settings_{*default_settings_of(options_),
                                   !payment_mode_of(options_).is_none()};
   external_services services_{options_, clock_, entropy_, settings_};
+  metric_list own_metrics_;
+  computed_gauges build_info_{
+      own_metrics_, "resalehub_build_info",
+      "Always 1. The label names the commit from which the program was built.", "commit", [] {
+        return computed_gauges::values_by_label{{program_commit, 1}};
+      }};
   node_monitor monitor_;
   std::unique_ptr<otlp_exporter> exporter_;  ///< null: otlp.url is not set
   /// Must outlive the node: destroying a waiting request posts its coroutine to its event loop. So
@@ -141,6 +148,7 @@ class server {
 };
 
 result<done> server::start() {
+  monitor_.add_metrics(own_metrics_);
   monitor_.add_metrics(backups_.metrics());
   monitor_.add_metrics(services_.message_metrics());
   if (!options_.otlp_url->empty()) {
@@ -195,9 +203,11 @@ void server::reload() {
 /// Starts the stores, the partitions with their entities, and the connections to other nodes.
 result<done> server::start_node() {
   TRY(storage_keys, file_keys::make(options_, entropy_));
+  auto of_node = node_options_of(options_);
+  of_node.actors.limits.filled_formats = list_filled_formats();
   TRY(started,
       node::start(
-          node_options_of(options_),
+          of_node,
           {.clock = &clock_,
            .entropy = &entropy_,
            .storage_keys = storage_keys,
@@ -381,6 +391,8 @@ int serve(const options& set, stop_signals& signals) {
   if (!open_log({.min_level = *log_level_from_text(*set.log_level), .file = *set.log_file}))
     report.faults.push_back("the log file " + *set.log_file + " cannot be opened");
   if (!report.faults.empty()) return print_faults(report.faults);
+  log_event(log_level::info, "starting",
+            {{"version", program_version}, {"commit", program_commit}});
   for (const auto& warning : report.warnings)
     log_event(log_level::warning, "unsafe_setting", {{"detail", warning}});
   for (const auto& warning : find_outdated_options(set))

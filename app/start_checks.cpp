@@ -180,11 +180,6 @@ class start_checker {
     }
     if (const auto store = backup_store::open(options_, clock_, {}, {}); !store)
       report_.warnings.push_back("no_backups: " + store.problem().detail);
-    else if (has_backup_schedule(options_) && report_.identity &&
-             !has_incremental_backups(report_.identity->format))
-      report_.warnings.emplace_back(
-          "no_backups: scheduled backups begin when the upgrade is finished; see `resalehub ctl "
-          "format`");
   }
 
   const options& options_;

@@ -1,15 +1,11 @@
 #pragma once
-/// Encodes the structs that data format 6 stores and sends as JSON, and later formats as
-/// MessagePack: replies for clients, chat messages and other rows, public events. The readers
-/// accept both, because stored JSON stays. Nothing else reads JSON that this program has written.
-/// Pure functions, any thread.
+/// Decodes the structs that data format 6 has stored as JSON, and that later formats store as
+/// MessagePack: replies for clients, chat messages and other rows, public events. Nothing else
+/// reads JSON that this program has written. Pure functions, any thread.
 
-#include <cstdint>
 #include <string>
 #include <string_view>
-#include <utility>
 
-#include "base/data_format.hpp"
 #include "base/json.hpp"
 #include "base/message_pack.hpp"
 
@@ -17,17 +13,6 @@ namespace resalehub {
 
 /// A packed struct is a map, and no map of MessagePack starts with this byte.
 inline bool is_json_object(std::string_view bytes) { return bytes.starts_with('{'); }
-
-template <class T>
-std::string encode_in_format(const T& value, std::uint32_t format) {
-  return has_typed_replies(format) ? packed(value) : to_json(value);
-}
-
-/// Returns the value to store for a packed row: its compact form, if the cluster can read that.
-inline std::string row_in_format(std::string packed_row, std::uint32_t format) {
-  if (!has_compact_rows(format)) return packed_row;
-  return to_compact_form(std::move(packed_row));
-}
 
 /// Fails with `internal` if the bytes are no packed value of this type.
 inline result<done> decode_into(std::string_view bytes, bool may_be_json, void* value,

@@ -26,12 +26,6 @@ void move_numbers_into_facets(results& all) {
   }
 }
 
-void read_views_of_format_6(auto& hits) {
-  for (auto& one : hits)
-    if (!one.json.empty())
-      one.view = decode_any_format<hit_view>(std::exchange(one.json, {})).value();
-}
-
 class results_sink final : public scan_sink {
  public:
   results_sink(std::size_t limit, external_port::callback done)
@@ -52,9 +46,7 @@ scan make_scan(const request& wanted) {
   scan out;
   out.limit = slots_max;  // at most one row for each partition
   out.skips_chat = true;
-  auto sent = wanted;
-  sent.reads_views = true;
-  out.search = packed(sent);
+  out.search = packed(wanted);
   return out;
 }
 
@@ -65,8 +57,6 @@ result<results> merge_results(const result<std::vector<listed_row>>& rows, std::
     results part;
     if (!unpack(row.value, part))
       return problem{code::internal, "The search results of a node could not be read."};
-    read_views_of_format_6(part.hits);
-    read_views_of_format_6(part.bids);
     std::move(part.hits.begin(), part.hits.end(), std::back_inserter(all.hits));
     std::move(part.bids.begin(), part.bids.end(), std::back_inserter(all.bids));
     all.has_more = all.has_more || part.has_more || all.hits.size() > limit;

@@ -108,8 +108,7 @@ hit_view matcher::make_view(document listing, std::vector<snippet_part> snippet)
                 .distance_m = {},
                 .match = match_kind_of(request_.words)};
   view.seller.id = view.card.seller_id;
-  // A gateway of format 6 does not call `show_by_settings`. Its market has no buyer's fees.
-  view.buyer_price = view.card.price;
+  view.buyer_price = view.card.price;  // `show_by_settings` adds the buyer's fee
   if (const auto& near = request_.criteria.near)
     view.distance_m = distance_m(*near, attributes_of(view.card, {}));
   return view;

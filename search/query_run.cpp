@@ -61,8 +61,7 @@ class listing_index::query_run {
     if (wanted_.auction_seed && !index_.bids_.empty())
       for (const auto& bid : rank_bids(candidates)) {
         auto hit = make_hit({0, bid.listing}, read);
-        found.bids.push_back(
-            {.bid = bid, .view = std::move(hit.view), .json = std::move(hit.json)});
+        found.bids.push_back({.bid = bid, .view = std::move(hit.view)});
       }
     return found;
   }
@@ -388,8 +387,7 @@ class listing_index::query_run {
     if (!listing || !matcher_.passes_filters(listing->card)) return made;
     auto snippet = make_snippet(*listing, words_.found_words());
     auto view = matcher_.make_view(*std::move(listing), std::move(snippet));
-    if (wanted_.reads_views) made.view = std::move(view);
-    else made.json = to_json(view);
+    made.view = std::move(view);
     return made;
   }
 

@@ -12,7 +12,6 @@ namespace {
 
 constexpr char compressed_marker = 'z';
 constexpr char dictionary_marker = 'd';
-constexpr std::uint32_t dictionary_format = 6;
 /// LZ4 cannot shrink anything by a greater factor.
 constexpr std::size_t compression_factor_max = 255;
 
@@ -173,9 +172,8 @@ std::string compress_write_list(std::string list) {
   return compress_with_marker(std::move(list), compressed_marker);
 }
 
-std::string compress_log_entry(std::string list, std::uint32_t cluster_format) {
-  const auto marker = cluster_format >= dictionary_format ? dictionary_marker : compressed_marker;
-  return compress_with_marker(std::move(list), marker);
+std::string compress_log_entry(std::string list) {
+  return compress_with_marker(std::move(list), dictionary_marker);
 }
 
 bool visit(std::string_view list, write_visitor& visitor) {

@@ -43,8 +43,8 @@ class write_list {
 /// shorter. Events, views and index rows of one decision repeat the same ids, field names and
 /// texts.
 std::string compress_write_list(std::string list);
-/// The same for a log entry. From data format 6 on, it uses a dictionary.
-std::string compress_log_entry(std::string list, std::uint32_t cluster_format);
+/// The same for a log entry, with a dictionary.
+std::string compress_log_entry(std::string list);
 
 /// Receives the operations of a write list, in order.
 class write_visitor {

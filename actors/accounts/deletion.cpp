@@ -47,8 +47,7 @@ decision<event> start_erasure(milliseconds quiet_ms, const context& ctx) {
   decision<event> d{.events = {started{.person = person, .at = ctx.now, .quiet_ms = quiet_ms}},
                     .effects = {send_to<std::variant<erase_person>>(person, erase_person{person}),
                                 proceed_at(ctx.now)}};
-  if (has_order_refunds(ctx.format))
-    d.effects.emplace_back(departure::report(person, departure::account_closed));
+  d.effects.emplace_back(departure::report(person, departure::account_closed));
   return d;
 }
 

@@ -118,7 +118,7 @@ RESALEHUB_PROTOCOL(deletion_id, view,
                    query_list<client_reply<view, read>>)
 
 /// An entity sends this if its `kept_until` has become earlier, or if it has got personal data
-/// after `erase_person`. It has no effect before the erasure has started. Needs `has_tax_records`.
+/// after `erase_person`. It has no effect before the erasure has started.
 inline send repeat_erasure(const user_id& person) {
   return send_to<command>(derive_id(person), erase_again{});
 }

@@ -24,7 +24,6 @@ RESALEHUB_DESCRIBE(report_standing, number, standing)
 inline constexpr report_standing account_closed{.number = INT64_MAX,
                                                 .standing = account_standing::banned};
 
-/// Needs `has_order_refunds`.
 inline send report(const user_id& person, const report_standing& latest) {
   return send_to<std::variant<report_standing>>(departure_id{person.slot, person.unique}, latest);
 }

@@ -56,7 +56,7 @@ using decision_result = result<decision<event>>;
 /// Returns the data for the tokens of session `number`, with the state that the account has after
 /// `events`.
 session_grant session_grant_after_events(state s, const std::vector<event>& events,
-                                         std::uint64_t number, const context& ctx) {
+                                         std::uint64_t number) {
   for (const auto& e : events) apply(s, e);
   const auto& opened = s.sessions.at(number);
   session_grant grant{.user_json = {},
@@ -64,8 +64,7 @@ session_grant session_grant_after_events(state s, const std::vector<event>& even
                       .session = number,
                       .generation = opened.generation,
                       .issued_at = opened.refreshed_at};
-  if (has_typed_replies(ctx.format)) grant.user = view_of(s, s.id);
-  else grant.user_json = to_json(view_of(s, s.id));
+  grant.user = view_of(s, s.id);
   return grant;
 }
 
@@ -137,7 +136,7 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
   d.deferred_replies.push_back(
       {.request = s.waiting.request,
        .by = s.waiting.by,
-       .content = reply_value{session_grant_after_events(s, d.events, number, ctx)},
+       .content = reply_value{session_grant_after_events(s, d.events, number)},
        .created = true});
   return d;
 }
@@ -145,10 +144,9 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
 // -- decide: sessions -----------------------------------------------------------------------------
 
 decision_result reply_with_session_grant(const state& s, const std::vector<event>& events,
-                                         std::uint64_t number, const context& ctx) {
-  return decision<event>{
-      .events = events,
-      .reply = {reply_value{session_grant_after_events(s, events, number, ctx)}}};
+                                         std::uint64_t number) {
+  return decision<event>{.events = events,
+                         .reply = {reply_value{session_grant_after_events(s, events, number)}}};
 }
 
 decision_result handle(const state& s, const open_session& c, const context& ctx) {
@@ -156,7 +154,7 @@ decision_result handle(const state& s, const open_session& c, const context& ctx
   auto d = admit_session(s, c, ctx);
   if (!d) return d;
   if (c.merge) start_merge(s, *c.merge, ctx, *d);
-  d->reply.content = reply_value{session_grant_after_events(s, d->events, number, ctx)};
+  d->reply.content = reply_value{session_grant_after_events(s, d->events, number)};
   return d;
 }
 
@@ -167,11 +165,10 @@ decision_result handle(const state& s, const refresh& c, const context& ctx) {
   const auto& current = found->second;
   if (c.generation == current.generation)
     return reply_with_session_grant(
-        s, {session_refreshed{.session = c.session, .at = ctx.now, .device = c.device}}, c.session,
-        ctx);
+        s, {session_refreshed{.session = c.session, .at = ctx.now, .device = c.device}}, c.session);
   if (c.generation + 1 == current.generation &&
       ctx.now < current.refreshed_at + refresh_repeat_time)
-    return reply_with_session_grant(s, {}, c.session, ctx);
+    return reply_with_session_grant(s, {}, c.session);
   // Later reuse of an old refresh token means that it was stolen, so the session is revoked.
   // Returning a problem here would not store that event. So the request is refused by a deferred
   // reply, which is stored together with the event.
@@ -230,7 +227,7 @@ decision_result handle(const state& s, const change_password& c, const context& 
   for (const auto& [number, one] : s.sessions)
     if (number != c.session) ended.sessions.push_back(number);
   password_changed e{.password_hash = c.password_hash, .session = c.session};
-  if (c.device && has_full_password_change(ctx.format)) e.device = *c.device;
+  if (c.device) e.device = *c.device;
   decision<event> d{.events = {e}, .reply = {.content = reply_value{ended}}};
   remove_other_access(s, c.payout_hold_ms, ctx, d);
   return d;
@@ -327,11 +324,8 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
       [&]<class Command>(const Command& one) -> decision_result {
         constexpr bool of_registration =
             std::is_same_v<Command, sign_up> || std::is_same_v<Command, receive_answer>;
-        if constexpr (is_adoption<Command>) {
-          if (!has_imported_markets(ctx.format)) return *require_format(ctx.format, data_format);
-        } else if (!of_registration && s.phase != phase::active) {
+        if (!is_adoption<Command> && !of_registration && s.phase != phase::active)
           return entity_not_found();
-        }
         return enforce_access(s, handle(s, one, ctx));
       },
       c);

@@ -537,7 +537,7 @@ struct seller_view {
   resalehub::user_id user_id;
 };
 struct session_grant {
-  std::string user_json;  ///< replaces `user` in data format 6
+  std::string user_json;  ///< replaces `user` in a response that format 6 has stored
   resalehub::user_id user_id;
   std::uint64_t session;
   std::uint64_t generation;

@@ -76,15 +76,13 @@ bool is_change_of_access(const event& e) {
 
 }  // namespace
 
-void spread_standing(const state& s, bool restricted, const context& ctx,
-                     std::vector<effect>& effects) {
+void spread_standing(const state& s, bool restricted, std::vector<effect>& effects) {
   std::vector<entity_id> receivers;
   for (const auto kind :
        {balance_id::kind, room_list::room_list_id::kind, vacation::vacation_id::kind})
     receivers.push_back({.kind = kind, .slot = s.id.slot, .unique = s.id.unique});
   if (s.cart) receivers.emplace_back(*s.cart);
-  if (s.is_seller && ctx.format >= 6)
-    receivers.emplace_back(payout_account_id{s.id.slot, s.id.unique});
+  if (s.is_seller) receivers.emplace_back(payout_account_id{s.id.slot, s.id.unique});
   for (const auto& receiver : receivers)
     effects.emplace_back(report_standing(s, receiver, restricted));
 }
@@ -108,12 +106,11 @@ result<decision<event>> handle(const state& s, const set_standing& c, const cont
   standing_set e{.standing = c.standing, .reason = c.reason};
   if (const auto& earlier = s.access.restriction_id)
     d.effects.emplace_back(restriction::report_phase(*earlier, s.id, restriction::phase::ended));
-  if (c.statement && c.standing != account_standing::good && has_notices(ctx.format))
+  if (c.statement && c.standing != account_standing::good)
     e.restriction_id = restriction::impose(s.id, *c.statement, ctx, d.effects);
   d.events.emplace_back(e);
-  spread_standing(s, c.standing != account_standing::good, ctx, d.effects);
-  if (has_order_refunds(ctx.format))
-    d.effects.emplace_back(departure::report(s.id, {.number = s.version, .standing = c.standing}));
+  spread_standing(s, c.standing != account_standing::good, d.effects);
+  d.effects.emplace_back(departure::report(s.id, {.number = s.version, .standing = c.standing}));
   return d;
 }
 

@@ -6,8 +6,7 @@
 namespace resalehub::user {
 
 /// Reports the standing to the account's entities that keep a copy of it.
-void spread_standing(const state& s, bool restricted, const context& ctx,
-                     std::vector<effect>& effects);
+void spread_standing(const state& s, bool restricted, std::vector<effect>& effects);
 
 result<decision<event>> handle(const state& s, const set_roles& c, const context& ctx);
 result<decision<event>> handle(const state& s, const set_standing& c, const context& ctx);

@@ -76,8 +76,7 @@ decision<event> complete_adoption(const state& s, const context& ctx) {
   if (s.declaration && s.declaration->declared.business)
     d.effects.emplace_back(declaration_row(s.id, *s.declaration));
   picture::report_uses({}, picture::as_list(s.avatar), d.effects);
-  if (s.access.privileges.standing != account_standing::good)
-    spread_standing(s, true, ctx, d.effects);
+  if (s.access.privileges.standing != account_standing::good) spread_standing(s, true, d.effects);
   return d;
 }
 

@@ -52,7 +52,6 @@ customer customer_of_account(const state& s) {
 
 result<decision<event>> handle(const state& s, const declare_kind& c, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
-  if (!has_seller_kinds(ctx.format)) return *require_format(ctx.format, data_format);
   TRY_VOID(check_declaration(c.body));
   if (s.declaration && s.declaration->declared == c.body)
     return decision<event>{.reply = {.content = reply_value{*s.declaration}}};

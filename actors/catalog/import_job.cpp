@@ -55,7 +55,7 @@ call_port read_next_batch(const state& s, const context& ctx) {
 store_row error_row(const line_error& error, const context& ctx) {
   return {.index = errors_index(ctx.self),
           .key = row_key::ascending(error.line),
-          .value = encode_in_format(error, ctx.format)};
+          .value = packed(error)};
 }
 
 void add_notes(const state& s, std::span<const line_note> notes, const context& ctx,
@@ -66,7 +66,7 @@ void add_notes(const state& s, std::span<const line_note> notes, const context& 
     d.effects.emplace_back(
         store_row{.index = notes_index(ctx.self),
                   .key = row_key::ascending(note.line) + row_key::ascending(s.notes + added.notes),
-                  .value = encode_in_format(note, ctx.format)});
+                  .value = packed(note)});
     ++added.notes;
     if (skips_line(note.kind)) ++added.skipped;
   }

@@ -84,7 +84,7 @@ RESALEHUB_DESCRIBE(state, details, phase, progress, batches_sent, unanswered, ve
 
 // -- commands -------------------------------------------------------------------------------------
 
-/// Sent by the seller. The gateway adds notes and pictures only if `has_foreign_imports`.
+/// Sent by the seller.
 struct start {
   std::vector<valid_line> lines = {};
   std::vector<line_error> errors = {};

@@ -375,9 +375,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   if (made && !std::holds_alternative<erase_person>(c)) keep_sold_edition(s, ctx, *made);
   if (made)
     for (const auto& e : made->events) report_picture_uses(s, e, made->effects);
-  // Hidden pictures prove that the cluster has format 6, even if this node has not learned it yet.
-  if (made && (ctx.format >= 6 || !s.review.hidden_pictures.empty()))
-    report_hidden_pictures(s, *made);
+  if (made) report_hidden_pictures(s, *made);
   if (made) note_sale_price(s, c, ctx, *made);
   if (made) add_news(s, *made);
   // Show the new price and stock to everybody who is looking at the listing.

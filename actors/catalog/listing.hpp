@@ -496,7 +496,7 @@ struct live_view {
   std::int64_t available;
   phase status;
   std::uint64_t version;
-  std::optional<money> buyer_price = {};  ///< empty only from a node of data format 6
+  std::optional<money> buyer_price = {};  ///< empty only in a response that format 6 has stored
   std::optional<classified_ad> classified = {};
 };
 RESALEHUB_DESCRIBE(live_view, id, price, quantity, available, status, version, buyer_price,

@@ -81,7 +81,6 @@ std::uint32_t done_pictures_of(const state& s) {
 }  // namespace
 
 result<adopted> check_adoption(const adopt& c, const context& ctx) {
-  if (!has_imported_markets(ctx.format)) return *require_format(ctx.format, data_format);
   auto e = c.listing;
   TRY_VOID(check_adopted_stock(e));
   if (c.pictures.size() > images_max)

@@ -19,7 +19,6 @@ constexpr const char* expiry_timer = "expiry";
 
 template <class Command>
 std::optional<problem> check_ad_command(const state& s, const Command& c, const context& ctx) {
-  TRY_VOID(require_format(ctx.format, 7));
   if (!is_ad(s.details, ctx))
     return problem{code::invalid_transition, "this listing is not a classified ad"};
   TRY_VOID(ad_table.next(s.phase, c, role::seller));
@@ -82,7 +81,7 @@ void keep_ad_consistent(const state& s, const context& ctx, decision<event>& d) 
   const auto concerns_ad = [](const event& e) {
     return is_one_of<published, resumed, restocked, edited, ad_marked, closed, removed>(e);
   };
-  if (!has_market_settings(ctx.format) || std::ranges::none_of(d.events, concerns_ad)) return;
+  if (std::ranges::none_of(d.events, concerns_ad)) return;
   // Only these members matter, and a copy of the whole state may have thousands of `holds`.
   state after;
   after.details = s.details;

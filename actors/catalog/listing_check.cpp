@@ -35,12 +35,6 @@ std::string_view country_of(const details& of) {
   return of.location->country->value;
 }
 
-std::optional<problem> check_format(const details& of, std::uint32_t format) {
-  if ((!of.fields || of.fields->empty()) && country_of(of).empty() && !of.product_safety)
-    return std::nullopt;
-  return require_format(format, 7);
-}
-
 void check_currency_and_country(const details& wanted, const details* before,
                                 const market::active_settings& settings, field_errors& errors) {
   const auto unit = wanted.price.value.currency;
@@ -66,7 +60,6 @@ void check_category_and_fields(details& wanted, const details* before, const con
   if (enters && category == nullptr) return errors.push_back(unknown_category_error());
   if (enters && category->is_retired)
     return errors.push_back({"/category", code::validation_failed, "takes no new listings"});
-  if (!has_market_settings(ctx.format)) return;  // so no field is required yet
   const market::resolved_category deleted;
   const auto old = values_of(before);
   auto stored = market::check_field_values({.category = category != nullptr ? *category : deleted,
@@ -82,8 +75,6 @@ void check_category_and_fields(details& wanted, const details* before, const con
 result<details> check_details(details wanted, const details* before, const context& ctx) {
   TRY_VOID(check_images(wanted));
   TRY_VOID(check_delivery(wanted, before, ctx));
-  if (before == nullptr || (values_of(before).empty() && country_of(*before).empty()))
-    TRY_VOID(check_format(wanted, ctx.format));
   if (ctx.settings) {
     field_errors errors;
     check_category_and_fields(wanted, before, ctx, errors);
@@ -100,17 +91,6 @@ std::optional<problem> check_publication(const details& draft, const context& ct
   field_errors errors;
   if (ctx.settings) check_currency_and_country(draft, nullptr, *ctx.settings, errors);
   return refusal_for(std::move(errors));
-}
-
-std::optional<problem> check_for_older_nodes(const details& wanted,
-                                             const market::active_settings& settings,
-                                             std::uint32_t format) {
-  if (has_market_settings(format)) return std::nullopt;
-  const auto& category = wanted.category.value;
-  if (!category.empty() && settings.find_category(category) == nullptr)
-    return refusal_for({unknown_category_error()});
-  if (delivery_terms_of(wanted)) return require_format(format, data_format);
-  return check_format(wanted, format);
 }
 
 }  // namespace resalehub::listing

@@ -14,10 +14,4 @@ result<details> check_details(details wanted, const details* before, const conte
 /// Refuses a draft whose currency or country the market no longer has.
 std::optional<problem> check_publication(const details& draft, const context& ctx);
 
-/// For the gateway during an upgrade. A node of data format 6 may decide the command: it accepts
-/// any category, and would drop fields without notice. An empty category means that it stays.
-std::optional<problem> check_for_older_nodes(const details& wanted,
-                                             const market::active_settings& settings,
-                                             std::uint32_t format);
-
 }  // namespace resalehub::listing

@@ -88,7 +88,6 @@ std::optional<problem> check_delivery(details& wanted, const details* before, co
   // An edit cannot store null, so a listing that had terms keeps an empty object.
   if (!had_terms && !delivery_terms_of(wanted)) wanted.delivery.reset();
   if (!wanted.delivery) return check_shipping_options(wanted);
-  if (!had_terms && !has_delivery_table(ctx.format)) return require_format(ctx.format, data_format);
   auto& terms = *wanted.delivery;
   // A client that knows no sizes replaces the size by typing a price.
   if (terms.size == old.size && has_typed_price(wanted, shipping_method::standard))

@@ -35,7 +35,6 @@ std::optional<std::uint32_t> quoted_edition(const state& s) {
 }
 
 void keep_sold_edition(const state& s, const context& ctx, decision<event>& d) {
-  if (!has_kept_sales(ctx.format)) return;
   const auto count = s.editions.value_or(edition_count{});
   const auto has = [&](auto matches) { return std::ranges::any_of(d.events, matches); };
   if (!count.is_pinned && has([](const event& e) { return is_one_of<sale_undone>(e); }))

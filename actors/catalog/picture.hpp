@@ -55,7 +55,7 @@ struct manifest {
   std::string content_type;  ///< of `files`: JPEG, or WebP if the picture has transparency
   std::vector<file> files;   ///< in the order of `widths`; a small picture lacks the last ones
   personal<std::uint64_t> perceptual_hash;
-  /// One for each JPEG file. Pictures that were stored before `has_webp_pictures` have none.
+  /// One for each JPEG file. Pictures that were stored before data format 7 have none.
   std::optional<std::vector<file>> webp_copies = {};
   static constexpr std::string_view packed_only_if_set[] = {"webp_copies"};
 

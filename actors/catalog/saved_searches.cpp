@@ -42,9 +42,6 @@ result<decision<event>> handle(const state& s, const save& c, const context& ctx
   if (ctx.caller != owner_of(ctx)) return entity_not_found();
   if (c.criteria.seller_id == owner_of(ctx))
     return problem{code::forbidden, "you cannot follow yourself"};
-  if (c.criteria.fields && !has_market_settings(ctx.format))
-    return problem{code::invalid_transition,
-                   "field filters work once the upgrade of all nodes is finished"};
   for (const auto& one : s.searches)
     if (one.criteria.unmarked() == c.criteria)
       return decision<event>{.reply = {.content = reply_value{view_of(one)}}};
@@ -99,7 +96,7 @@ result<decision<event>> handle(const state& s, const run& c, const context& ctx)
   d.effects.push_back(call_port{.port = std::string{search::port_name},
                                 .key = {},
                                 .request = packed(request),
-                                .tag = encode_in_format(tag, ctx.format)});
+                                .tag = packed(tag)});
   return d;
 }
 

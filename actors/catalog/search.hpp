@@ -71,7 +71,6 @@ struct criteria {
   std::optional<bounded_integer<0, money_amount_max>> price_max = {};
   std::optional<coordinates> near = {};  ///< excludes listings without coordinates
   std::optional<bounded_integer<1, radius_km_max>> radius_km = {};  ///< ignored without `near`
-  /// A node of format 6 would ignore them, so they need `has_market_settings`.
   std::optional<std::vector<field_filter_text>> fields = {};
   static constexpr std::string_view packed_only_if_set[] = {"fields"};
 };
@@ -85,7 +84,7 @@ enum class word_mode {
   approximate,  ///< it has all words, but one only with a typo, in a compound or as a category
   optional,     ///< the words only rank the listings
   complete,     ///< the results are `completions` of the last word instead of hits
-  partial,      ///< it has most of the words; needs `has_partial_matches`
+  partial,      ///< it has most of the words
 };
 BOOST_DEFINE_ENUM_CLASS(sort_order, relevance, last_published, last_created, cheapest, dearest,
                         nearest)
@@ -104,8 +103,7 @@ struct request {
   bool with_json = true;                           ///< fill the `view` of each hit
   std::vector<commit_token> min_commits = {};      ///< the results must include these commits
   std::optional<std::uint64_t> auction_seed = {};  ///< if present, the results have `bids`
-  /// False for a node of format 6, which reads the `json` of a hit instead of its `view`.
-  bool reads_views = false;
+  bool reads_views = true;  ///< a node of format 7 fills no `view` unless this is sent
   std::vector<std::string> counted_fields = {};  ///< the ids for `facets.fields`
   /// One for each word of the query, from `weights_of`. Without them, all words weigh the same.
   std::vector<std::uint8_t> word_weights = {};
@@ -148,15 +146,13 @@ struct hit {
   listing_id id;
   /// Empty without `with_json`, and if the listing has just ceased to match.
   std::optional<hit_view> view = {};
-  std::string json = {};  ///< replaces `view` in messages from and to a node of format 6
 };
 
 struct matching_bid {
   auction::bid bid;
   std::optional<hit_view> view;  ///< of its listing, as in a `hit`
-  std::string json;
 };
-RESALEHUB_DESCRIBE(matching_bid, bid, view, json)
+RESALEHUB_DESCRIBE(matching_bid, bid, view)
 
 using counts = std::map<std::string, std::uint64_t>;
 using counts_by_field = std::map<std::string, counts>;
@@ -184,7 +180,7 @@ struct results {
   std::vector<std::uint64_t> word_counts = {};
   std::uint64_t listing_count = 0;
 };
-RESALEHUB_DESCRIBE(hit, key, id, view, json)
+RESALEHUB_DESCRIBE(hit, key, id, view)
 RESALEHUB_DESCRIBE(facet_counts, category, condition, fields)
 RESALEHUB_DESCRIBE(results, hits, has_more, total, facets, completions, index_seq, bids,
                    field_numbers, word_counts, listing_count)

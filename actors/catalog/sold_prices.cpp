@@ -29,7 +29,6 @@ std::int64_t rounded_to_two_digits(std::int64_t amount) {
 }  // namespace
 
 void note_sale_price(const state& s, const command& c, const context& ctx, decision<event>& made) {
-  if (!has_kept_sales(ctx.format)) return;
   const auto* reserving = std::get_if<hold>(&c);
   if (reserving != nullptr && offer_id::has_same_kind(ctx.caller) &&
       has_event_of_type<stock_reserved>(made))

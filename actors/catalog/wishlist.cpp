@@ -63,12 +63,11 @@ result<decision<event>> handle(const state& s, const add& c, const context& ctx)
       .number = s.version,
       .known_version = c.quote.version,
       .lowest_price = c.quote.unit_price.amount};
-  return decision<event>{
-      .events = {added{.owner = owner_of(ctx), .wish = made}},
-      .reply = {.content = reply_value{made.item}, .created = true},
-      .effects = {send_to<watchers::command>(
-          listing::watchers_of(id), watchers::join{made.number},
-          encode_in_format(join_tag{.listing = id, .wish = made.number}, ctx.format))}};
+  return decision<event>{.events = {added{.owner = owner_of(ctx), .wish = made}},
+                         .reply = {.content = reply_value{made.item}, .created = true},
+                         .effects = {send_to<watchers::command>(
+                             listing::watchers_of(id), watchers::join{made.number},
+                             packed(join_tag{.listing = id, .wish = made.number}))}};
 }
 
 send leave_watchers(const listing_id& id, std::uint64_t wish) {

@@ -12,15 +12,14 @@ std::vector<room_id> evidence_rooms(const order::view& sold, market_parts parts)
   return rooms;
 }
 
-chat_evidence evidence_of(const order::view& sold, std::vector<room::message> messages,
-                          std::uint32_t format) {
+chat_evidence evidence_of(const order::view& sold, std::vector<room::message> messages) {
   std::ranges::stable_sort(messages, std::greater{}, &room::message::created_at);
   chat_evidence out;
   auto& copies = out.conversation;
   std::size_t bytes = 0;
   for (auto& one : messages) {
     if (copies.size() == evidence_messages_max || bytes >= evidence_bytes_max) break;
-    if (one.image && has_kept_sales(format) && out.photos.size() < evidence_photos_max)
+    if (one.image && out.photos.size() < evidence_photos_max)
       out.photos.push_back({.picture = *one.image, .statement = copies.size()});
     else if (one.text.empty()) continue;
     bytes += one.text.size();

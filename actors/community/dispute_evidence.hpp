@@ -19,9 +19,7 @@ struct chat_evidence {
 
 /// Returns the rooms about the order and about its listings.
 std::vector<room_id> evidence_rooms(const order::view& sold, market_parts parts);
-/// Returns the latest messages that have a text or a picture. Before data format 7, a dispute takes
-/// no pictures.
-chat_evidence evidence_of(const order::view& sold, std::vector<room::message> messages,
-                          std::uint32_t format = data_format);
+/// Returns the latest messages that have a text or a picture.
+chat_evidence evidence_of(const order::view& sold, std::vector<room::message> messages);
 
 }  // namespace resalehub::dispute

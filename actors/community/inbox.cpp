@@ -113,8 +113,7 @@ bool is_blocked(const state& s, channel way) {
 }
 
 void change_mail_status(draft& d, mail_status status) {
-  if (has_mail_feedback(d.ctx.format) && d.s.mail_status.unmarked() != status)
-    d.add(mail_status_set{status});
+  if (d.s.mail_status.unmarked() != status) d.add(mail_status_set{status});
 }
 
 std::vector<std::string> addresses_of(const state& s, channel way) {
@@ -211,7 +210,7 @@ void notify(draft& d, const notice& news, const ulid& unique, instant at) {
   d.add(notified{});
   d.add_effect(store_row{.index = notifications_index(owner_of(d.ctx)),
                          .key = row_key::ascending(row.seq),
-                         .value = row_in_format(packed(row), d.ctx.format)});
+                         .value = to_compact_form(packed(row))});
   d.add_effect(push{.channel = user_channel(owner_of(d.ctx)),
                     .type = "notification.new",
                     .body = to_json(new_notification{
@@ -324,7 +323,6 @@ result<done> handle(draft& d, const stop_emails& c) {
 }
 
 result<done> handle(draft& d, const set_mail_status& c) {
-  TRY_VOID(require_format(d.ctx.format, 7));
   if (c.email != d.s.contact.email) return entity_not_found();
   change_mail_status(d, c.status);
   return done{};

@@ -122,7 +122,6 @@ result<decision<event>> handle(const state& s, const submit& c, const context& c
 
 result<decision<event>> handle(const state& s, const adopt& c, const context& ctx) {
   if (s.phase != phase::absent) return decision<event>{};
-  TRY_VOID(require_format(ctx.format, 7));
   if (ctx.self != c.details.id) return entity_not_found();
   TRY_VOID(check_past_review(c));
   const adopted e{.details = c.details,

@@ -160,13 +160,12 @@ decision_result handle(const state& s, const link_deal& c, const context& ctx) {
 }
 
 /// Stores the row of a new or changed message and shows it to the members.
-void store_and_push(const state& s, const message& one, const context& ctx,
-                    std::vector<effect>& effects) {
+void store_and_push(const state& s, const message& one, std::vector<effect>& effects) {
   const bool is_new = one.seq > s.last_seq;
   const auto* change = one.deleted ? "chat.deleted" : "chat.edited";
   effects.push_back(store_row{.index = messages_index(s.id),
                               .key = row_key::ascending(one.seq),
-                              .value = encode_in_format(one, ctx.format)});
+                              .value = packed(one)});
   effects.push_back(push{.channel = channel_name(s.id),
                          .sequence = is_new ? one.seq : 0,
                          .type = is_new ? "chat.message" : change,
@@ -203,7 +202,7 @@ decision_result handle(const state& s, const post& c, const context& ctx) {
                      .at = made.created_at,
                      .held = c.screening.hides(),
                      .image = made.image}};
-  store_and_push(s, made, ctx, d.effects);
+  store_and_push(s, made, d.effects);
   picture::report_uses({}, picture::as_list(c.image), d.effects);
   return with_member_notifications(s, std::move(d), members_of(s), ctx.now);
 }
@@ -243,7 +242,7 @@ decision_result handle(const state& s, const change_message& c, const context& c
   ++changed.version;
   decision<event> d{.events = {message_changed{changed}}, .reply = {reply_value{changed}}};
   moderation::submit(content_of(changed), c.screening, public_message, d.effects);
-  store_and_push(s, changed, ctx, d.effects);
+  store_and_push(s, changed, d.effects);
   if (changed.deleted && found->image) picture::withdraw_use(*found->image, d.effects);
   return d;
 }
@@ -258,7 +257,7 @@ decision_result handle(const state& s, const moderation::verdict& c, const conte
   changed.text = c.content.text;
   if (!c.standing.is_public()) hide_content(changed);
   decision<event> d{.events = {message_moderated{changed}}};
-  store_and_push(s, changed, ctx, d.effects);
+  store_and_push(s, changed, d.effects);
   return d;
 }
 

@@ -15,7 +15,6 @@ void report_adoption(state s, decision<event>& d) {
 }  // namespace
 
 result<decision<event>> handle(const state& s, const adopt& c, const context& ctx) {
-  if (!has_imported_markets(ctx.format)) return *require_format(ctx.format, data_format);
   if (s.phase != phase::absent) return decision<event>{};
   if (c.subject.buyer == c.subject.seller)
     return problem{code::forbidden, "a room needs two different members"};
@@ -31,8 +30,7 @@ result<decision<event>> handle(const state& s, const adopt& c, const context& ct
   return d;
 }
 
-result<decision<event>> handle(const state& s, const adopt_message& c, const context& ctx) {
-  if (!has_imported_markets(ctx.format)) return *require_format(ctx.format, data_format);
+result<decision<event>> handle(const state& s, const adopt_message& c, const context&) {
   if (s.phase == phase::absent || (c.sender != s.subject.buyer && c.sender != s.subject.seller))
     return entity_not_found();
   const auto adopted_count = s.imported ? s.imported->messages : 0;
@@ -51,7 +49,7 @@ result<decision<event>> handle(const state& s, const adopt_message& c, const con
                     .reply = {.created = true},
                     .effects = {store_row{.index = messages_index(s.id),
                                           .key = row_key::ascending(made.seq),
-                                          .value = encode_in_format(made, ctx.format)}}};
+                                          .value = packed(made)}}};
   if (!c.has_next) report_adoption(s, d);
   return d;
 }

@@ -22,7 +22,7 @@ enum class caller_kind : std::uint8_t {
   operator_,  ///< a client of the admin listener, or a subcommand
   gateway,    ///< a handler that has checked a password, a code or a signature itself
   runtime,    ///< the node: the feed, the ports of the sandbox, the cluster's own requests
-  /// A node of data format 6 or older, or a test of the fault-injection kit, has named no caller.
+  /// A test of the fault-injection kit has named no caller.
   /// It may be a visitor or any of the four above, and has the rights of all of them.
   unnamed,
 };
@@ -44,7 +44,7 @@ caller_kind kind_of_caller(const entity_id& caller);
 /// are never stored or sent to other nodes.
 entity_id person_or_entity(const entity_id& caller);
 
-/// A caller in a message between nodes. Nodes of format 6 read and write only `by`.
+/// A caller in a message between nodes.
 struct remote_caller {
   entity_id by;
   std::optional<caller_kind> by_kind = {};

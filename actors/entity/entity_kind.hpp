@@ -62,6 +62,8 @@ class loaded_entity {
   /// the command does not name with not_found.
   virtual result<packed_decision> decide(std::string_view command, const context& ctx) = 0;
   virtual result<answer> ask(std::string_view query, const context& ctx) const = 0;
+  /// Returns the newest `since_format` (base/data_format.hpp) in a command or a query, or 0.
+  virtual std::uint32_t needed_format(std::string_view, bool /*is_query*/) const { return 0; }
   virtual void apply_event(std::string_view event) = 0;  ///< aborts if the event cannot be read
   virtual void restore(std::string_view snapshot) = 0;   ///< aborts if the snapshot cannot be read
   virtual std::string snapshot() const = 0;
@@ -71,9 +73,7 @@ class loaded_entity {
   /// Returns the state as JSON, with only what this viewer may see; empty if the entity has no
   /// view.
   virtual std::string view_json(const entity_id&) const { return {}; }
-  virtual std::string encode_view(const entity_id& viewer, std::uint32_t /*format*/) const {
-    return view_json(viewer);
-  }
+  virtual std::string encode_view(const entity_id& viewer) const { return view_json(viewer); }
   /// Returns the view of a caller without rights. A part whose type declares `is_looked_up` is
   /// replaced by the packed part with the same `id`, if one is given.
   virtual inspected_view inspect_view(std::span<const std::string>) const {
@@ -111,16 +111,17 @@ struct entity_kind {
   /// Adds the figures of a ledger row that an entity of this kind has stored; null if it has none.
   void (*add_ledger_figures)(std::string_view row, figure_list& figures) = nullptr;
 
-  /// Takes the whole name of an index. See `index_rule::is_filled_in`.
-  bool is_index_filled_in(std::string_view index) const {
-    return std::ranges::any_of(indexes, [&](const index_rule& rule) {
-      return rule.is_filled_in && rule.name == index.substr(0, index.find('/'));
-    });
+  /// Returns `index_rule::since_format` for the whole name of an index.
+  std::uint32_t format_of_index(std::string_view index) const {
+    for (const auto& rule : indexes)
+      if (rule.since_format != 0 && rule.name == index.substr(0, index.find('/')))
+        return rule.since_format;
+    return 0;
   }
   /// Returns true if the sweep that fills in totals and index rows must read this kind.
   bool needs_filling_in() const {
     return has_figures || add_ledger_figures != nullptr ||
-           std::ranges::any_of(indexes, &index_rule::is_filled_in);
+           std::ranges::any_of(indexes, &index_rule::since_format);
   }
   /// Returns null if this kind has no such type of event.
   const event_type* find_event_type(std::string_view type) const {

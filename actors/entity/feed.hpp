@@ -127,14 +127,14 @@ std::vector<event_type> describe_events(const Table&... tables) {
 class feed_writer {
  public:
   feed_writer(const entity_id& entity, std::uint64_t version, instant at,
-              std::vector<feed_event>& events, std::uint32_t format = data_format)
-      : entity_(entity), version_(version), at_(at), events_(events), format_(format) {}
+              std::vector<feed_event>& events)
+      : entity_(entity), version_(version), at_(at), events_(events) {}
 
   /// Adds an event that all `accounts` may read. Empty and repeated accounts are left out.
   template <class Data>
   void add(event_name<Data> type, const std::type_identity_t<Data>& data,
            std::vector<user_id> accounts) {
-    add_encoded(type.text, encode_in_format(data, format_), std::move(accounts));
+    add_encoded(type.text, packed(data), std::move(accounts));
   }
 
  private:
@@ -144,7 +144,6 @@ class feed_writer {
   std::uint64_t version_;
   instant at_;
   std::vector<feed_event>& events_;
-  std::uint32_t format_;
 };
 
 }  // namespace resalehub

@@ -34,7 +34,10 @@ figure_name figure_name::of_key(std::string_view key) {
 }
 
 void add_figure(figure_list& figures, instant at, const figure_name& name, std::int64_t amount) {
-  if (amount != 0) figures.push_back({day_number_of(at), name.key(), amount});
+  if (amount == 0) return;
+  figures.push_back({day_number_of(at), name.key(), amount});
+  for (const auto& later : later_figures)
+    if (later.what == name.what) figures.back().since_format = later.since_format;
 }
 
 void add_to_sums(figure_sums& sums, const std::string& key, std::int64_t amount) {

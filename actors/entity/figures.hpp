@@ -4,6 +4,7 @@
 /// each change of them to the totals of the entity's partition, in the log entry of the decision
 /// (actors/runtime/totals/partition_totals.hpp). Values and pure functions, any thread.
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -31,6 +32,14 @@ enum class figure : char {
   listings_sold_undated = 'n',
 };
 
+/// The data format that added the totals, with all figures that `later_figures` does not list.
+inline constexpr std::uint32_t first_figures_format = 7;
+struct later_figure {
+  figure what;
+  std::uint32_t since_format;  ///< a sweep counts it for stored entities after this gate
+};
+inline constexpr std::array<later_figure, 0> later_figures{};
+
 /// The number of days since 1970 in UTC.
 using day_number = std::uint32_t;
 day_number day_number_of(instant at);
@@ -52,6 +61,7 @@ struct counted_figure {
   day_number day;
   std::string key;  ///< `figure_name::key`
   std::int64_t amount;
+  std::uint32_t since_format = first_figures_format;
   friend bool operator==(const counted_figure&, const counted_figure&) = default;
 };
 using figure_list = std::vector<counted_figure>;

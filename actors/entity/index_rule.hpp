@@ -3,6 +3,7 @@
 /// row with its entity. An entity lists its indexes in `entity_kind::indexes`. The gateway tests
 /// and the simulator fail for a row that has no rule. Pure functions, any thread.
 
+#include <cstdint>
 #include <optional>
 #include <string_view>
 
@@ -16,9 +17,10 @@ using row_slot_rule = std::optional<slot_number> (*)(std::string_view index, std
 struct index_rule {
   std::string_view name;  ///< up to the first slash; entities may share a name and its rule
   row_slot_rule slot_of;
-  /// The index is newer than some stored entities. The runtime writes an entity's rows in it only
-  /// from the moment at which it has filled them in (actors/runtime/totals/fill_sweep.hpp).
-  bool is_filled_in = false;
+  /// The data format that added the index to entities that were stored before, or 0. The runtime
+  /// writes an entity's rows in it only once it has filled them in, after the gate to that format
+  /// (actors/runtime/totals/fill_sweep.hpp).
+  std::uint32_t since_format = 0;
 };
 
 /// Returns the rule for the name of an index up to its first slash, or null.

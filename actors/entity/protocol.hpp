@@ -29,10 +29,8 @@ struct reply_type {
   static constexpr bool is_for_clients = IsForClients;
   static constexpr bool is_empty = std::is_same_v<Reply, done>;
 
-  static std::string encode(const std::any& value, [[maybe_unused]] std::uint32_t format) {
+  static std::string encode(const std::any& value) {
     if constexpr (is_empty) return {};
-    else if constexpr (IsForClients)
-      return encode_in_format(std::any_cast<const Reply&>(value), format);
     else return packed(std::any_cast<const Reply&>(value));
   }
   static result<Reply> decode([[maybe_unused]] std::string_view bytes) {
@@ -61,7 +59,7 @@ using no_reply = internal_reply<done, Messages...>;
 /// A `reply_type` without its C++ type.
 struct reply_codec {
   const std::type_info* type;
-  std::string (*encode)(const std::any& value, std::uint32_t format);
+  std::string (*encode)(const std::any& value);
 };
 
 template <class... Types>

@@ -46,7 +46,7 @@ inline std::string index_of(subject list, std::string_view group) {
   return std::string{"list/"}.append(name_of(list)).append("/").append(group);
 }
 inline constexpr index_rule rule{
-    .name = "list", .slot_of = row_slot::id_ends_key, .is_filled_in = true};
+    .name = "list", .slot_of = row_slot::id_ends_key, .since_format = 7};
 
 /// The `add_index_rows` of a listed entity calls this. actors/office/list_rows.cpp defines it.
 template <class State>

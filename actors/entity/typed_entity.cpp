@@ -44,7 +44,7 @@ void find_changed_rows(std::vector<index_row> before, std::vector<index_row> aft
 
 figure_list find_figure_changes(const figure_list& before, figure_list after) {
   if (before == after) return {};
-  for (const auto& one : before) after.push_back({one.day, one.key, -one.amount});
+  for (const auto& one : before) after.push_back({one.day, one.key, -one.amount, one.since_format});
   return after;
 }
 
@@ -74,13 +74,13 @@ void encode_replies(const loaded_entity& entity, std::span<const reply_codec> co
                     const context& ctx, packed_decision& out) {
   const auto encode = [&](auto& content, const entity_id& caller) {
     if (std::holds_alternative<reply_view>(content))
-      content = reply_bytes{entity.encode_view(caller, ctx.format)};
+      content = reply_bytes{entity.encode_view(caller)};
     const auto* own = std::get_if<reply_value>(&content);
     if (own == nullptr) return;
     const auto codec = std::ranges::find_if(
         codecs, [&](const reply_codec& one) { return *one.type == own->value.type(); });
     check(codec != codecs.end(), "the protocol has the type of a deferred reply");
-    content = reply_bytes{codec->encode(own->value, ctx.format)};
+    content = reply_bytes{codec->encode(own->value)};
   };
   encode(out.reply.content, ctx.caller);
   for (auto& one : out.deferred_replies) encode(one.content, one.by);

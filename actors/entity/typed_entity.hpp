@@ -130,7 +130,7 @@ result<answer> call_ask(const State& state, const Query& query, const context& c
     if (found.value.type() != *declared.type) return wrong_reply_problem();
     answer out{.bytes = {}, .version = state.version};
     if (ctx.keeps_reply_value) out.value = std::move(found.value);
-    else out.bytes = declared.encode(found.value, ctx.format);
+    else out.bytes = declared.encode(found.value);
     return out;
   }
 }
@@ -208,6 +208,10 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
     return call_ask(state_, query, ctx);
   }
 
+  std::uint32_t needed_format(std::string_view bytes, bool is_query) const override {
+    return is_query ? format_needed_by<Query>(bytes) : format_needed_by<Command>(bytes);
+  }
+
   void apply_event(std::string_view bytes) override {
     auto event = unpack_trusted<Event>(bytes, "a stored event can be read");
     call_apply(state_, std::as_const(event));
@@ -231,9 +235,8 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
     return call_view_json(state_, viewer);
   }
 
-  std::string encode_view(const entity_id& viewer,
-                          [[maybe_unused]] std::uint32_t format) const override {
-    if constexpr (has_view<State>) return encode_in_format(view_of(state_, viewer), format);
+  std::string encode_view(const entity_id& viewer) const override {
+    if constexpr (has_view<State>) return packed(view_of(state_, viewer));
     else return view_json(viewer);
   }
 
@@ -300,7 +303,7 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
       (add_if_audited<Events>(event, out), ...);
       if constexpr (requires(feed_writer & feed) { add_feed_events(state_, event, feed); }) {
         feed_writer feed{ctx.self, shown_version(ctx.version + out.events.size()), ctx.now,
-                         out.feed_events, ctx.format};
+                         out.feed_events};
         add_feed_events(std::as_const(state_), event, feed);
       }
     }

@@ -72,7 +72,7 @@ result<decision<event>> handle(const state& s, const append_events& c, const con
       appended{.partition = c.partition, .position = fresh.back().position, .last_seq = last_seq});
   if (s.is_closed) return d;
   for (auto& row : make_event_rows(account_events_index(account_of(ctx)), fresh)) {
-    row.value = row_in_format(std::move(row.value), ctx.format);
+    row.value = to_compact_form(std::move(row.value));
     d.effects.push_back(std::move(row));
   }
   d.effects.push_back(push{.channel = channel_of(account_of(ctx)),
@@ -109,9 +109,9 @@ result<decision<event>> handle(const state& s, const unsubscribe&, const context
 }
 
 /// The fan-out may be delayed for any time, so events can arrive after the erasure has ended.
-result<decision<event>> handle(const state& s, const erase_person&, const context& ctx) {
+result<decision<event>> handle(const state& s, const erase_person&, const context&) {
   decision<event> d;
-  if (!s.is_closed && ctx.format >= 6) d.events.emplace_back(closed{});
+  if (!s.is_closed) d.events.emplace_back(closed{});
   return d;
 }
 

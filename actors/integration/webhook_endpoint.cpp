@@ -436,12 +436,10 @@ result<done> handle(draft& d, const create& c) {
 }
 
 /// Returns the reason to disable the endpoint if the events report a new password.
-std::optional<disabled_reason> find_new_password(const receive_events& c, const context& ctx) {
+std::optional<disabled_reason> find_new_password(const receive_events& c) {
   for (const auto& e : c.events) {
     if (e.type == "user.password_reset") return disabled_reason::password_reset;
-    if (e.type == "user.password_changed")
-      return has_full_password_change(ctx.format) ? disabled_reason::password_changed
-                                                  : disabled_reason::password_reset;
+    if (e.type == "user.password_changed") return disabled_reason::password_changed;
   }
   return std::nullopt;
 }
@@ -450,7 +448,7 @@ result<done> handle(draft& d, const receive_events& c) {
   if (!exists(d.s) || d.ctx.caller != event_log_of(d.s.owner)) return entity_not_found();
   if (c.events.empty()) return done{};
   // An intruder may have added the endpoint, or changed its URL.
-  if (const auto reason = find_new_password(c, d.ctx)) {
+  if (const auto reason = find_new_password(c)) {
     on_subscribe_answer(d, {});  // the events may overtake that answer
     if (d.s.phase != phase::disabled) d.add(disabled{*reason});
   }

@@ -33,10 +33,9 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   return decision<event>{
       .events = {published{next}},
       .reply = {.content = reply_stored_row{}, .created = true},
-      .effects = {store_row{
-          .index = revisions_index(wanted.page),
-          .key = std::move(key),
-          .value = encode_in_format(document{.summary = next, .text = wanted.text}, ctx.format)}}};
+      .effects = {store_row{.index = revisions_index(wanted.page),
+                            .key = std::move(key),
+                            .value = packed(document{.summary = next, .text = wanted.text})}}};
 }
 
 void apply(state& s, const event& e) {

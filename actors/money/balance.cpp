@@ -178,7 +178,6 @@ decision<event> add_to_next_payout(state s, const entity_id& source, const event
 /// Completes a decision that changes the sums in this currency, so that `debts_index` follows. The
 /// rows are stored and not derived, because balances of older formats have none.
 decision<event> with_debt_row(state s, currency unit, decision<event> d, const context& ctx) {
-  if (!has_timed_payouts(ctx.format)) return d;
   const bool had_debt = debt_of(s, unit) > 0;
   for (const auto& e : d.events) balance::apply(s, e);
   const money debt{debt_of(s, unit), unit};
@@ -249,7 +248,6 @@ result<decision<event>> handle(const state& s, const confirm_payout&, const cont
 }
 
 result<decision<event>> handle(const state& s, const write_off& c, const context& ctx) {
-  if (!has_timed_payouts(ctx.format)) return *require_format(ctx.format, data_format);
   const money debt{debt_of(s, c.amount.currency), c.amount.currency};
   if (c.amount.amount <= 0)
     return invalid_field("/amount", code::validation_failed, "must be more than 0");

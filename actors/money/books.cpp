@@ -116,7 +116,6 @@ bool is_due(const state& s, milliseconds interval, instant now) {
 }
 
 result<decision<event>> handle(const state& s, const start& c, const context& ctx) {
-  if (!has_provider_books(ctx.format)) return *require_format(ctx.format, data_format);
   if (c.interval_ms && !is_due(s, *c.interval_ms, ctx.now))
     return problem{code::invalid_transition, "no comparison is due"};
   if (is_reading(s) && !c.from_start) return decision<event>{.reply = empty_reply()};

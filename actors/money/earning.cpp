@@ -114,13 +114,13 @@ event next_booking(const state& s, instant now) {
 }
 
 /// Returns the change of the quarter's sales that the balance does not have yet.
-std::optional<yearly_sales::quarter_sales> uncounted_sales(const state& s, const context& ctx) {
+std::optional<yearly_sales::quarter_sales> uncounted_sales(const state& s) {
   auto change = sales_of(s.latest);
   const auto sent = s.sold.value_or(yearly_sales::quarter_sales{});
   change.quantity -= sent.quantity;
   change.amount -= sent.amount;
   change.commission -= sent.commission;
-  if (change.is_zero() || !has_tax_records(ctx.format)) return std::nullopt;
+  if (change.is_zero()) return std::nullopt;
   return change;
 }
 
@@ -135,7 +135,7 @@ decision<event> book_after(state s, std::vector<event> events, const context& ct
   if (s.phase == phase::pending && s.latest.stage == order_stage::received && s.available_at)
     d.effects.emplace_back(set_timer_at<command>("hold", *s.available_at, end_hold{}));
   if (s.phase != before.phase || s.booked != before.booked) d.events.push_back(next);
-  const auto sold = uncounted_sales(s, ctx);
+  const auto sold = uncounted_sales(s);
   if (sold) d.events.emplace_back(counted{});
   if (s.booked == before.booked && !sold) return d;
   d.effects.emplace_back(send_to<balance::command>(
@@ -184,7 +184,7 @@ result<decision<event>> handle(const state& s, const end_hold&, const context& c
 }
 
 result<decision<event>> handle(const state& s, const count&, const context& ctx) {
-  if (!uncounted_sales(s, ctx)) return decision<event>{};
+  if (!uncounted_sales(s)) return decision<event>{};
   return book_after(s, {}, ctx);
 }
 

@@ -86,7 +86,7 @@ void store_transaction(std::vector<effect>& effects, const context& ctx,
   key.append(name_of(posted.reason)).append(posted.currency.text());
   effects.emplace_back(store_row{.index = std::string{transactions_index},
                                  .key = std::move(key),
-                                 .value = row_in_format(packed(posted), ctx.format)});
+                                 .value = to_compact_form(packed(posted))});
 }
 
 void post(std::vector<effect>& effects, const context& ctx, reason why, currency unit,

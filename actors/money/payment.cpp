@@ -120,8 +120,7 @@ decision_result handle(const state& s, const retry_refund& c, const context&, fl
   return made;
 }
 
-decision_result handle(const state& s, const mark_refund_paid& c, const context& ctx, flow& d) {
-  if (!has_provider_books(ctx.format)) return *require_format(ctx.format, data_format);
+decision_result handle(const state& s, const mark_refund_paid& c, const context&, flow& d) {
   const auto number = find_refund(s, c.id);
   if (!number) return entity_not_found();
   const auto& one = s.refunds[*number];
@@ -133,8 +132,7 @@ decision_result handle(const state& s, const mark_refund_paid& c, const context&
   return made;
 }
 
-decision_result handle(const state& s, const assign_chargeback& c, const context& ctx, flow& d) {
-  if (!has_order_refunds(ctx.format)) return *require_format(ctx.format, data_format);
+decision_result handle(const state& s, const assign_chargeback& c, const context&, flow& d) {
   const auto* named = find_chargeback(s, c.provider_ref.value);
   if (named == nullptr)
     return invalid_field("/provider_ref", code::validation_failed,

@@ -44,14 +44,6 @@ bool awaits_provider(const chargeback& one) {
          (one.shares.empty() && one.reported.withheld.value_or(0) > 0);
 }
 
-/// Removes what would make events or ledger entries that the previous version cannot read.
-void limit_to_format_6(psp::report& report) {
-  report.is_clearing = report.has_fraud_warning = false;
-  for (auto& one : report.refunds) one.waits_for_funds = one.is_withheld = false;
-  for (auto& one : report.chargebacks)
-    one = {.reference = one.reference, .amount = one.amount, .status = one.status};
-}
-
 /// Joins two reports of one status, which may have arrived in any order. Money is withheld until
 /// the chargeback is won, and returned afterwards.
 psp::chargeback_report join_reports(psp::chargeback_report known,
@@ -171,7 +163,6 @@ void flow::take_answer(const receive_answer& answer) {
 // -- reports of the provider ----------------------------------------------------------------------
 
 void flow::take_report(psp::report report, const step& cause) {
-  if (!has_provider_books(ctx_.format)) limit_to_format_6(report);
   if (current_.reference.empty() && !report.reference.empty())
     add_event(identified{report.reference});
   take_status(report, cause);
@@ -296,10 +287,7 @@ void flow::take_chargeback(const psp::chargeback_report& reported) {
   if (known == nullptr) return store_chargeback(reported, std::nullopt);
   if (known->reported.status == reported.status)
     return store_chargeback(join_reports(known->reported, reported), known->order);
-  // An order of the previous version cannot take a late win.
-  if (can_follow(known->reported.status, reported.status) &&
-      (known->shares.empty() || has_order_refunds(ctx_.format)))
-    store_chargeback(reported, known->order);
+  if (can_follow(known->reported.status, reported.status)) store_chargeback(reported, known->order);
 }
 
 void flow::store_chargeback(const psp::chargeback_report& reported, std::optional<order_id> order) {
@@ -313,7 +301,7 @@ void flow::store_chargeback(const psp::chargeback_report& reported, std::optiona
     auto without = current_;
     payment::apply(without, chargeback_changed{next});
     auto made = divide_among_orders(without, reported.reference, amount);
-    if (!order && made.parts.size() > 1 && has_order_refunds(ctx_.format))
+    if (!order && made.parts.size() > 1)
       if (const auto number = find_share_charged_twice(without, amount))
         next.order = current_.details.shares[*number].order;
     if (next.order) {
@@ -338,8 +326,7 @@ void flow::store_chargeback(const psp::chargeback_report& reported, std::optiona
 }
 
 void flow::store_division(const division& made) {
-  if (has_order_refunds(ctx_.format) && current_.details.shares.size() > 1)
-    add_event(divided{made});
+  if (current_.details.shares.size() > 1) add_event(divided{made});
 }
 
 void flow::take_fraud_warning() {
@@ -400,7 +387,7 @@ decision<event> flow::finish(reply response) {
   decision_.reply = std::move(response);
   if (!current_.refunds.empty() || !current_.chargebacks.empty() || current_.fraud_warning) {
     submit_refunds();
-    if (has_provider_books(ctx_.format)) update_inquiry();
+    update_inquiry();
     report_to_orders();
   }
   if (current_.captured > 0)
@@ -432,8 +419,7 @@ void flow::update_inquiry() {
 
 void flow::count_decline() {
   const auto& why = current_.decline_code;
-  if (!has_provider_books(ctx_.format) || why == psp::provider_refused || why == "cancelled")
-    return;
+  if (why == psp::provider_refused || why == "cancelled") return;
   decision_.effects.emplace_back(store_row{.index = declines_index(current_.details.buyer),
                                            .key = row_key::newest_first(ctx_.now, current_.id),
                                            .value = {}});

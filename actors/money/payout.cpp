@@ -236,7 +236,6 @@ decision<event> advance(const state& before, const event& e, const context& ctx)
 
 transferred event_of_transfer(const payout_port::transfer_report& report, const context& ctx) {
   transferred e{.transfer_ref = report.transfer_ref};
-  if (!has_timed_payouts(ctx.format)) return e;
   e.is_posted = true;
   e.arrival = report.arrival;
   if (e.arrival && e.arrival->available_at > ctx.now) e.waits_until = e.arrival->available_at;
@@ -261,7 +260,6 @@ std::optional<event> event_of_refusal(const state& s, const std::string& failure
   const bool is_closed = failure_code == payout_port::closed_account_code;
   // A refused read says nothing about the money. After a closure only an operator can find out.
   if (!s.payout_ref.empty() && (!is_closed || s.phase == phase::paid)) return std::nullopt;
-  if (!has_timed_payouts(ctx.format)) return failed{failure_code};
   if (is_closed && s.transfer_ref.empty()) return cancelled{};
   if (failure_code == payout_port::lacks_funds_code) return postpone_or_fail(s, ctx);
   return failed{failure_code};
@@ -299,7 +297,7 @@ std::string confirmation_tag(const state& s) { return "confirm/" + std::to_strin
 /// The seller may have been banned during the wait. Money that is transferred is theirs already.
 result<decision<event>> handle(const state& s, const resume&, const context& ctx) {
   if (!s.waits_until) return decision<event>{};
-  if (!s.transfer_ref.empty() || !has_tax_records(ctx.format)) return advance(s, resumed{}, ctx);
+  if (!s.transfer_ref.empty()) return advance(s, resumed{}, ctx);
   return decision<event>{
       .effects = {send_to<balance::command>(balance::derive_id(s.details.seller_id),
                                             balance::confirm_payout{}, confirmation_tag(s))}};

@@ -118,7 +118,6 @@ void announce_phase(const state& s, decision<event>& d) {
 /// Lets the provider's webhooks find the entity, and takes the provider's minimum over.
 void record_details(state& s, decision<event>& d, const payout_port::account_report& report,
                     const context& ctx) {
-  if (!has_timed_payouts(ctx.format)) return;
   d.effects.emplace_back(
       store_row{.index = provider_index(s.account_ref), .key = to_text(ctx.self), .value = {}});
   if (!report.limit || s.minimum == report.limit->minimum) return;
@@ -148,7 +147,7 @@ void end_refusal(state& s, decision<event>& d) {
 
 void state_reasons(state& s, decision<event>& d, const bank_account::bank_account_id& bank,
                    const context& ctx) {
-  const bool is_due = has_notices(ctx.format) && ctx.settings && ctx.settings->duties().notices.on;
+  const bool is_due = ctx.settings && ctx.settings->duties().notices.on;
   if (!is_due || (s.refusal && s.refusal->bank == bank)) return;
   end_refusal(s, d);
   const restriction::statement reasons{.measure = restriction::measure::payouts_stopped,
@@ -169,7 +168,7 @@ void admit_bank(state& s, decision<event>& d, const bank_account::bank_account_i
 /// Records the report, unless it has a new bank account, which is checked for bans first.
 void check_report(state& s, decision<event>& d, const payout_port::account_report& report,
                   const context& ctx) {
-  if (report.is_rejected || ctx.format < 6) return record_report(s, d, report);
+  if (report.is_rejected) return record_report(s, d, report);
   for (const auto& hash : report.bank_hashes) {
     const auto bank = bank_account::derive_id(hash, ctx.parts);
     if (std::ranges::find(s.banks, bank) != s.banks.end()) continue;
@@ -198,11 +197,10 @@ decision<event> handle_answer_of_bank(state s, const receive_answer& c, const co
   return d;
 }
 
-void answer_waiting_requests(state& s, decision<event>& d, const payout_port::outcome& outcome,
-                             const context& ctx) {
+void answer_waiting_requests(state& s, decision<event>& d, const payout_port::outcome& outcome) {
   const auto waiting = s.waiting;
   const auto* link = std::get_if<payout_port::onboarding_link>(&outcome);
-  record(s, d, link_answered{.is_announced = link != nullptr && has_timed_payouts(ctx.format)});
+  record(s, d, link_answered{.is_announced = link != nullptr});
   deferred_reply reply{.request = {}, .by = s.seller};
   if (link != nullptr) {
     auto shown = view_of(s, s.seller);
@@ -221,11 +219,10 @@ void answer_waiting_requests(state& s, decision<event>& d, const payout_port::ou
 
 void record_closure(state& s, decision<event>& d, const context& ctx) {
   if (!table.next(s.phase, closed{}, role::system)) return;
-  if (!has_timed_payouts(ctx.format)) return record_report(s, d, {.account_ref = s.account_ref});
   // The answer to their call would no longer be recognised.
   if (!s.waiting.empty())
-    answer_waiting_requests(
-        s, d, payout_port::refused{std::string{payout_port::closed_account_code}}, ctx);
+    answer_waiting_requests(s, d,
+                            payout_port::refused{std::string{payout_port::closed_account_code}});
   d.effects.emplace_back(
       erase_row{.index = provider_index(s.account_ref), .key = to_text(ctx.self)});
   record(s, d, closed{});
@@ -304,7 +301,7 @@ result<decision<event>> handle(state s, const receive_answer& c, const context& 
     request_link(s, d, ctx);
     return d;
   }
-  answer_waiting_requests(s, d, outcome, ctx);
+  answer_waiting_requests(s, d, outcome);
   if (!s.account_ref.empty())
     d.effects.emplace_back(
         set_timer_at<command>("refresh", ctx.now + onboarding_time, psp::refresh{}));

@@ -138,7 +138,6 @@ result<decision<event>> handle(const state& s, const play& c, const context& ctx
 }
 
 result<decision<event>> handle(const state& s, const choose& c, const context& ctx) {
-  if (!has_labels(ctx.format)) return *require_format(ctx.format, data_format);
   decision<event> d{.events = {chosen{shipment_of(ctx), c.behaviour}}};
   for (auto one : s.labels) {
     if (one.status != label_status::cancelling || c.behaviour != behaviour::works) continue;

@@ -48,7 +48,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
                                .recipient = message.recipient});
   d.effects.push_back(store_row{.index = messages_index(message.channel),
                                 .key = row_key::newest_first(message.at, message.id),
-                                .value = row_in_format(packed(message), ctx.format)});
+                                .value = to_compact_form(packed(message))});
   if (s.messages.size() == messages_max) d.effects.push_back(erase_row_of(s.messages.front()));
   if (message.recipient.is_none())
     d.effects.push_back(set_timer_at<command>(to_text(message.id), ctx.now + unowned_lifetime,

@@ -220,7 +220,6 @@ class charge_decision {
   }
 
   result<decision<event>> handle(const warn_of_fraud&) {
-    if (!has_provider_books(ctx_.format)) return *require_format(ctx_.format, data_format);
     if (s_.phase != phase::captured)
       return invalid_transition_problem("warn_of_fraud", name_of(s_.phase), {});
     if (s_.has_fraud_warning) return decision<event>{};
@@ -264,7 +263,6 @@ class charge_decision {
 
   void begin(const psp::authorize& c) {
     add(requested{.id = charge_id{ctx_.self}, .charge = c});
-    if (costs_fees(s_) && !has_provider_books(ctx_.format)) return add(declined{});
     switch (behaviour_of(c.method).value_or(behaviour::declined)) {
       case behaviour::declined:
       case behaviour::refused: return add(declined{});

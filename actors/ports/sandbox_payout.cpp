@@ -164,7 +164,6 @@ struct call_handler {
 
   /// `transfer` has just been made or reversed.
   void add_statement_line(decision<event>& d, const movement& transfer) const {
-    if (!has_provider_books(ctx.format)) return;
     const bool is_reversed = transfer.kind == movement_kind::reversed_transfer;
     const auto [amount, unit] = transfer.amount;
     d.effects.emplace_back(sandbox_statement::store_line(
@@ -200,8 +199,6 @@ result<decision<event>> handle(const state& s, const call& c, const context& ctx
 
 result<decision<event>> handle(const state& s, const choose& c, const context& ctx) {
   if (!is_owner(s, ctx)) return entity_not_found();
-  if (c.behaviour > behaviour::rejected && !has_timed_payouts(ctx.format))
-    return *require_format(ctx.format, data_format);
   decision<event> d{.events = {chosen{c.behaviour}},
                     .effects = {webhook_about(payout_account_id{ctx.self.slot, ctx.self.unique})}};
   bool is_to_return = c.behaviour == behaviour::returns;

@@ -237,7 +237,7 @@ decision_result handle(const state& s, const record& c, const context& ctx) {
   apply_event(after, e);
   d.effects.emplace_back(store_row{.index = days_index(s.id),
                                    .key = row_key::newest_first(e.day),
-                                   .value = encode_in_format(*after.latest_day, ctx.format)});
+                                   .value = packed(*after.latest_day)});
   if (budget_left(after, ctx.now) > 0) return d;
   return with_due_phase(s, std::move(d), ctx);
 }

@@ -42,6 +42,8 @@ struct host_limits {
   std::size_t move_backlog_bytes_max = 64u << 20;
   retention_times retention = {};
   std::size_t fill_step_entities = 512;  ///< in one step of the sweep that fills in the totals
+  /// The data formats that have added figures or indexes, the oldest first.
+  std::vector<std::uint32_t> filled_formats = {first_figures_format};
 };
 
 struct runtime_metrics;

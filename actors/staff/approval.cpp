@@ -78,8 +78,6 @@ result<send> delivery_of(const details& wanted) {
 
 result<decision<event>> handle(const state& s, const submit& c, const context& ctx) {
   if (s.phase != phase::absent) return decision<event>{.reply = {.created = true}};
-  if (c.details.operation == operation::write_off_debt && !has_timed_payouts(ctx.format))
-    return *require_format(ctx.format, data_format);
   TRY(delivery, delivery_of(c.details));
   decision<event> d{.events = {submitted{.id = approval_id{ctx.self},
                                          .details = c.details,
@@ -92,8 +90,7 @@ result<decision<event>> handle(const state& s, const submit& c, const context& c
     return d;
   }
   d.effects.emplace_back(set_timer_at<command>(expiry_timer, ctx.now + lifetime, expire{}));
-  if (has_office(ctx.format))
-    d.effects.emplace_back(user::find_staff(user::alert_topic::approval_requested));
+  d.effects.emplace_back(user::find_staff(user::alert_topic::approval_requested));
   return d;
 }
 

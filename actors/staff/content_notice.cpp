@@ -30,7 +30,6 @@ messaging::notice news_of(const char* name, const messaging::notice_values& valu
 }
 
 result<decision<event>> handle(const state& s, const submit& c, const context& ctx) {
-  TRY_VOID(require_format(ctx.format, 7));
   if (s.status != phase::absent) return decision<event>{};  // a retry
   const auto& content = c.seen.content;
   const auto case_id = moderation::case_of(content.entity, content.item);

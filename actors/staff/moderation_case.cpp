@@ -64,9 +64,7 @@ std::uint64_t score_of(const state& s) {
   return s.rules.size() + s.reports.size() + waiting_notices(s);
 }
 
-bool gives_reasons(const context& ctx) {
-  return has_notices(ctx.format) && ctx.settings && ctx.settings->duties().notices.on;
-}
+bool gives_reasons(const context& ctx) { return ctx.settings && ctx.settings->duties().notices.on; }
 
 bool is_staff(const state& s, const entity_id& caller) {
   return s.phase != phase::absent && sent_by::staff.includes(caller);
@@ -171,14 +169,13 @@ void enqueue(const state& s, const moderation::submission& seen, const context& 
              decision<event>& d) {
   d.events.push_back(queued{.submission = seen, .at = ctx.now});
   if (s.phase != phase::overturned) advance_restriction(s, restriction::phase::ended, {}, d);
-  // An erasure by a node with format 5 would miss the row.
-  if (s.phase != phase::queued || !has_other_content(s, seen) || ctx.format < 6) return;
+  if (s.phase != phase::queued || !has_other_content(s, seen)) return;
   const earlier_content replaced{.text = s.content.text.unmarked(),
                                  .picture_url = s.content.picture_url,
                                  .replaced_at = ctx.now};
   d.effects.push_back(store_row{.index = earlier_contents_index(ctx.self),
                                 .key = row_key::ascending(s.version),
-                                .value = encode_in_format(replaced, ctx.format)});
+                                .value = packed(replaced)});
 }
 
 decision_result handle(const state& s, const moderation::submission& c, const context& ctx) {
@@ -278,8 +275,6 @@ decision_result handle(const state& s, const decide_& c, const context& ctx) {
   if (chosen != outcome::approve && !c.body.policy_ref)
     return invalid_field("/policy_ref", code::validation_failed, "is required for this decision");
   TRY_VOID(restriction::check_ground(c.body.ground, c.body.reference));
-  // A node with format 6 would drop the two fields.
-  if (c.body.ground || c.body.reference) TRY_VOID(require_format(ctx.format, 7));
   const ruling made{.body = c.body, .moderator_id = c.by, .at = ctx.now};
   const bool is_appeal = s.phase == phase::appealed;
   const bool upholds = is_appeal && chosen == outcome::reject;

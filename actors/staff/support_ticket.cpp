@@ -57,7 +57,6 @@ result<decision<event>> handle(const state& s, const open& c, const context& ctx
 }
 
 result<decision<event>> handle(const state& s, const open_for_visitor& c, const context& ctx) {
-  TRY_VOID(require_format(ctx.format, 7));
   if (s.status != phase::absent) return decision<event>{};  // a retry
   TRY_VOID(check_page(c.body));
   decision<event> d{

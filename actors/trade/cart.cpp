@@ -145,7 +145,7 @@ view make_view(const contents& cart, std::vector<line_problem> problems,
 /// the command. A line that was added since the gateway read the quotes is shown as it is.
 decision_result make_add_item_decision(const state& s, const add_item& c, event added,
                                        const context& ctx) {
-  const auto* settings = settings_for_sales(ctx);
+  const auto* settings = ctx.settings.get();
   state after = s;
   cart::apply(after, added);
   std::vector<line_problem> problems;
@@ -196,7 +196,7 @@ decision_result handle(const state& s, const add_item& c, const context& ctx) {
                                 .title = quote.title,
                                 .quantity = c.quantity + (present ? present->item.quantity : 0),
                                 .unit_price = quote.unit_price},
-                       .fees = buyer_fees_in_force(settings_for_sales(ctx), quote)};
+                       .fees = buyer_fees_in_force(ctx.settings.get(), quote)};
   if (!is_valid_quantity(line.item.quantity)) return line_quantity_limit_problem();
   if (present) return make_add_item_decision(s, c, item_repriced{line}, ctx);
   TRY_VOID(check_new_line(s, line.item));
@@ -223,7 +223,7 @@ decision_result handle(const state& s, const accept_price& c, const context& ctx
     return problem{code::currency_mismatch, "a cart has one currency"};
   auto repriced = *line;
   repriced.item.unit_price = now;
-  repriced.fees = buyer_fees_in_force(settings_for_sales(ctx), c.listing);
+  repriced.fees = buyer_fees_in_force(ctx.settings.get(), c.listing);
   if (repriced == *line) return decision<event>{};
   repriced.item.title = c.listing.title;
   return decision<event>{.events = {item_repriced{std::move(repriced)}}};
@@ -369,7 +369,6 @@ decision_result handle(const state& s, const abandon& c, const context&) {
 decision_result handle(const state& s, const adopt& c, const context& ctx) {
   decision<event> d{.reply = {.content = reply_value{s.phase == phase::absent}}};
   if (s.phase != phase::absent) return d;
-  if (!has_imported_markets(ctx.format)) return *require_format(ctx.format, data_format);
   TRY_VOID(check_adoption(c.cart));
   auto e = c.cart;
   e.id = cart_id{ctx.self};
@@ -377,7 +376,7 @@ decision_result handle(const state& s, const adopt& c, const context& ctx) {
     listing::quote quote{};
     quote.unit_price = line.item.unit_price;
     quote.category = std::exchange(line.category, std::nullopt).value_or("");
-    line.fees = buyer_fees_in_force(settings_for_sales(ctx), quote);
+    line.fees = buyer_fees_in_force(ctx.settings.get(), quote);
     e.last_line_number = std::max(e.last_line_number, line.number);
   }
   if (!e.is_completed)

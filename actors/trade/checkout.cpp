@@ -102,7 +102,7 @@ std::optional<market::listing_fees> fees_to_keep(const start& c, const wanted_li
                                                  const context& ctx) {
   if (c.offer) return line.offer_fees;
   // Until the settings are saved, their only rule is the commission, which `terms` has already.
-  const auto* settings = settings_for_sales(ctx);
+  const auto* settings = ctx.settings.get();
   return settings && settings->revision() > 0 ? fees_in_force(settings, line.listing)
                                               : std::nullopt;
 }
@@ -128,7 +128,7 @@ result<std::vector<sale_line>> sale_lines_of(const start& c, const context& ctx)
           .with("listing_id", to_text(quote.listing_id));
     lines.push_back(std::move(line));
   }
-  if (!c.offer && has_bundles(ctx.format)) pricing::grant_bundle_discounts(lines, c.discounts);
+  if (!c.offer) pricing::grant_bundle_discounts(lines, c.discounts);
   return lines;
 }
 
@@ -174,8 +174,6 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
   if (s.phase != phase::absent) return repeat_start(s, c, ctx);
   const user_id buyer{ctx.caller};
   TRY_VOID(check_wanted_lines(c.lines, ctx));
-  if ((c.delivery || c.complete) && !has_purchase_at_once(ctx.format))
-    return *require_format(ctx.format, data_format);
   TRY(lines, sale_lines_of(c, ctx));
   const auto total = sum_line_totals(lines);
   // Without this limit, a hundred purchases could overflow a seller's balance.

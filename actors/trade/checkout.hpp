@@ -257,7 +257,6 @@ struct start {
   order::terms terms = {};
   /// A keyed hash of the buyer's e-mail address, if a coupon has a limit for each person.
   std::optional<std::string> email_key = {};
-  /// Like `complete`, it needs `has_purchase_at_once`: an older node would ignore it.
   std::optional<update_body> delivery = {};
   std::optional<completion> complete = {};
   bundle_discount::by_seller discounts = {};  ///< not for an offer, whose prices are agreed

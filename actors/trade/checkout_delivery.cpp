@@ -19,13 +19,12 @@ delivery_ways ways_of_seller(const purchase& contents, const user_id& seller,
     if (contents.line_shipping.contains(line.number))
       items.back().options = contents.line_shipping.at(line.number);
   }
-  return find_delivery_ways(settings_for_sales(ctx), items, contents.total.currency, country);
+  return find_delivery_ways(ctx.settings.get(), items, contents.total.currency, country);
 }
 
-void offer_ways(pricing::shipment& shipment, delivery_ways ways, bool sells_labels,
-                const context& ctx) {
+void offer_ways(pricing::shipment& shipment, delivery_ways ways, bool sells_labels) {
   shipment.options = std::move(ways.options);
-  shipment.parcel = sells_labels && has_labels(ctx.format) ? std::move(ways.parcel) : std::nullopt;
+  shipment.parcel = sells_labels ? std::move(ways.parcel) : std::nullopt;
 }
 
 bool has_label(const pricing::shipment& shipment) {
@@ -37,7 +36,7 @@ problem undeliverable_problem(const user_id& seller, std::string detail) {
 }
 
 std::optional<problem> check_delivery_country(const user::address& address, const context& ctx) {
-  const auto* settings = settings_for_sales(ctx);
+  const auto* settings = ctx.settings.get();
   if (settings == nullptr || settings->allows_country(address.country.value)) return std::nullopt;
   return invalid_field("/address/country", code::validation_failed,
                        "this market does not deliver to this country");
@@ -89,7 +88,7 @@ std::optional<problem> add_shipments(purchase& contents, const start& c, const c
       return undeliverable_problem(seller, "no way of delivery takes these items together");
     contents.shipments.push_back(
         {.seller_id = seller, .options = {}, .method = ways.options.front().method});
-    offer_ways(contents.shipments.back(), std::move(ways), c.sells_labels, ctx);
+    offer_ways(contents.shipments.back(), std::move(ways), c.sells_labels);
   }
   return std::nullopt;
 }
@@ -102,7 +101,7 @@ std::optional<problem> choose_delivery(purchase& contents, const update& chosen,
     contents.address = address;
     for (auto& one : contents.shipments) {
       offer_ways(one, ways_of_seller(contents, one.seller_id, address->country.value, ctx),
-                 chosen.sells_labels, ctx);
+                 chosen.sells_labels);
       if (pickup_point_obstacle(contents, one)) one.pickup_point.reset();
     }
   }

@@ -239,10 +239,7 @@ void saga::extend_reservation(instant expires_at) {
 void saga::pay(const deferred_request& asked, const std::string& payment_method) {
   drop_payment();
   change_phase(payment_started{.waiting = asked, .payment_method = payment_method});
-  if (!current_.purchase.cart) {
-    if (ctx_.format < 6) return charge_buyer();
-    add_event(buyer_check_started{});
-  }
+  if (!current_.purchase.cart) add_event(buyer_check_started{});
   send_pending_steps();
 }
 
@@ -415,8 +412,7 @@ void saga::handle(const report_payment& c) {
 void saga::on_payment_failed(const std::string& decline_code) {
   const bool was_clearing = current_.is_payment_clearing;
   add_event(payment_dropped{});
-  if (!current_.waiting && decline_code != "cancelled" && has_provider_books(ctx_.format))
-    add_event(decline_noted{decline_code});
+  if (!current_.waiting && decline_code != "cancelled") add_event(decline_noted{decline_code});
   if (current_.phase == phase::voiding) return finish_voiding();
   if (current_.phase != phase::awaiting_payment) return;
   refuse_payment(payment_declined_problem(decline_code));

@@ -209,7 +209,7 @@ struct draft : decision_draft<state, event, apply> {
     made.effects.push_back(
         store_row{.index = std::move(index),
                   .key = row_key::ascending(s.version) + row_key::ascending(made.effects.size()),
-                  .value = encode_in_format(one, ctx.format)});
+                  .value = packed(one)});
   }
 };
 
@@ -277,7 +277,6 @@ refusal handle(draft& d, const post_message& c) {
   return add_statement(d, messages_index(d.s.details.id), c.body.text.value);
 }
 refusal handle(draft& d, const ask_question& c) {
-  if (!has_office(d.ctx.format)) return require_format(d.ctx.format, data_format);
   TRY_VOID(check_statement_limit(d));
   d.add(question_asked{c.body.to});
   d.store(
@@ -287,8 +286,7 @@ refusal handle(draft& d, const ask_question& c) {
 }
 refusal handle(draft& d, const add_evidence& c) {
   const auto pictures = c.body.photos.value_or(picture::id_list{});
-  if (!pictures.empty()) TRY_VOID(require_format(d.ctx.format, 7));
-  else if (!c.body.text)
+  if (pictures.empty() && !c.body.text)
     return invalid_field("/text", code::validation_failed, "is required without photos");
   TRY_VOID(check_photos(pictures));
   return add_statement(d, evidence_index(d.s.details.id), c.body.text ? c.body.text->value : "",
@@ -405,7 +403,7 @@ void add_effects_of_change(const state& before, const state& s, std::vector<effe
 }
 
 void alert_staff_of_change(const state& before, draft& d) {
-  if (d.s.phase != phase::under_review || !has_office(d.ctx.format)) return;
+  if (d.s.phase != phase::under_review) return;
   if (before.phase != phase::under_review)
     d.add_effect(user::find_staff(user::alert_topic::dispute_escalated));
   else if (!before.asked.empty() && d.s.asked.empty())

@@ -133,8 +133,7 @@ std::optional<problem> check_takes_offers(const listing::quote& quote, const con
   return std::nullopt;
 }
 
-std::optional<problem> check_bundle(const subject& about, const context& ctx) {
-  if (!has_bundles(ctx.format)) return require_format(ctx.format, data_format);
+std::optional<problem> check_bundle(const subject& about) {
   if (about.others.size() >= bundle_size_max || about.quantity != 1)
     return problem{code::limit_exceeded, "a bundle has one piece each of a few listings"}.with(
         "max", std::int64_t{bundle_size_max});
@@ -157,13 +156,13 @@ std::optional<problem> check_bundle_delivery(const subject& about, const context
   for (const auto& one : items_of(about))
     items.push_back({.options = one.listing.shipping_options, .terms = one.listing.delivery});
   const auto ways =
-      find_delivery_ways(settings_for_sales(ctx), items, about.listing.unit_price.currency, "");
+      find_delivery_ways(ctx.settings.get(), items, about.listing.unit_price.currency, "");
   if (ways.is_arranged || !ways.options.empty()) return std::nullopt;
   return problem{code::delivery_unavailable, "no way of delivery takes these items together"};
 }
 
 subject make_subject(const make& c, const context& ctx) {
-  const auto* settings = settings_for_sales(ctx);
+  const auto* settings = ctx.settings.get();
   subject about{.id = offer_id{ctx.self},
                 .buyer = user_id{ctx.caller},
                 .listing = c.listing,
@@ -182,7 +181,7 @@ decision_result handle(const state& s, const make& c, const context& ctx) {
   TRY_VOID(check_each_listing(
       about, [&](const listing::quote& one) { return check_takes_offers(one, ctx); }));
   if (!about.others.empty()) {
-    TRY_VOID(check_bundle(about, ctx));
+    TRY_VOID(check_bundle(about));
     TRY_VOID(check_bundle_delivery(about, ctx));
   }
   TRY_VOID(check_amount(c.body.amount.value, about));
@@ -461,11 +460,7 @@ result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (std::holds_alternative<read>(q) && is_party(who)) return reply_value{view_of(s, ctx.caller)};
   if (who != role::buyer) return entity_not_found();
   TRY_VOID(check_purchasable(s, ctx.now));
-  agreed_items agreed{items_at_latest_proposal(s)};
-  if (std::holds_alternative<read_items>(q)) return reply_value{std::move(agreed)};
-  // A gateway that has not learned of the new format yet must not buy a part of a bundle.
-  if (agreed.items.size() > 1) return *require_format(oldest_data_format, data_format);
-  return reply_value{std::move(agreed.items.front().listing)};
+  return reply_value{agreed_items{items_at_latest_proposal(s)}};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {

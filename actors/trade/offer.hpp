@@ -116,7 +116,7 @@ struct make {
   make_body body;
   listing::quote listing;
   offer::durations durations;
-  std::vector<listing::quote> others = {};  ///< makes it a bundle; needs `has_bundles`
+  std::vector<listing::quote> others = {};  ///< makes it a bundle
 };
 struct counter {
   counter_body body;
@@ -188,7 +188,6 @@ struct read {};  ///< Sent by the buyer or the seller.
 /// Sent by the buyer of an accepted offer. In each quote of the reply, the price is the agreed one
 /// and the agreed quantity is available.
 struct read_items {};
-struct read_quote {};  ///< Like `read_items`, for data format 6: the reply is the only quote.
 
 struct agreed_items {
   std::vector<item> items;
@@ -258,7 +257,6 @@ RESALEHUB_PROTOCOL(
     offer_id, view,
     command_list<client_reply<view, make, counter, accept, reject, withdraw>,
                  no_reply<expire, supersede, hold, release, convert, receive_answer, end_trade>>,
-    query_list<client_reply<view, read>, internal_reply<listing::quote, read_quote>,
-               internal_reply<agreed_items, read_items>>)
+    query_list<client_reply<view, read>, internal_reply<agreed_items, read_items>>)
 
 }  // namespace resalehub::offer

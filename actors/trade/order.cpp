@@ -100,7 +100,6 @@ refusal handle(draft& d, const open_dispute& c) {
       d.ctx.now < *late)
     return invalid_field("/reason", code::out_of_range, "the parcel is not late yet")
         .with("late_at", to_rfc3339(*late));
-  if (!c.photos.empty()) TRY_VOID(require_format(d.ctx.format, 7));
   // Every review gets its whole time, which must therefore not exceed the limit of the dispute.
   auto terms = c.terms;
   terms.review_ms = std::min(terms.review_ms, terms.limit_ms);
@@ -315,7 +314,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
     d.add(fully_refunded{ctx.now});
   }
   update_labels(s, d);
-  if (has_order_refunds(ctx.format)) report_consequences(s, d);
+  report_consequences(s, d);
   add_effects_of_change(s, d.s, ctx, d.made.effects);
   return std::move(d.made);
 }

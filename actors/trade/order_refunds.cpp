@@ -16,13 +16,13 @@ namespace {
 void start_counting_parts(draft& d) {
   const bool is_untouched =
       d.s.refunded_items.empty() && returned_amount(d.s) == 0 && pending_refunds(d.s) == 0;
-  if (!d.s.counts_parts && is_untouched && has_order_refunds(d.ctx.format)) d.add(parts_counted{});
+  if (!d.s.counts_parts && is_untouched) d.add(parts_counted{});
 }
 
 history_entry refund_entry(const draft& d, std::int64_t amount, refund_cause cause) {
   auto entry = d.entry(milestone::refund_requested);
   entry.amount = money{amount, d.s.details.total.currency};
-  if (has_order_refunds(d.ctx.format)) entry.cause = cause;
+  entry.cause = cause;
   return entry;
 }
 
@@ -135,7 +135,6 @@ refusal handle(draft& d, const refund& c) {
   if (parts.amount > left.amount)
     return problem{code::refund_exceeds_captured, "less than this is left to refund"}.with(
         "refundable", left);
-  if (parts.amount == 0) TRY_VOID(require_format(d.ctx.format, 7));
   const bool is_all =
       parts.items == unrefunded_items(d.s) || (left.amount > 0 && parts.amount == left.amount);
   if (count_of(d.s, milestone::refund_requested) >= refunds_max && !is_all)
@@ -169,8 +168,7 @@ refusal handle(draft& d, const report_payment& c) {
   const auto before = d.s.reported;
   if (c.version <= before.version) return {};
   if (c.is_chargeback_open && !before.is_chargeback_open) d.add(chargeback_opened{});
-  if (c.is_under_inquiry && !before.is_under_inquiry && !is_fully_refunded(d.s) &&
-      has_order_refunds(d.ctx.format))
+  if (c.is_under_inquiry && !before.is_under_inquiry && !is_fully_refunded(d.s))
     d.add(inquiry_opened{});
   if (c.refunded + c.refunding + c.charged_back > 0) start_counting_parts(d);
   d.add(payment_reported{c});
@@ -180,7 +178,7 @@ refusal handle(draft& d, const report_payment& c) {
   if (is_sale_kept && d.s.counts_parts && c.charged_back > before.charged_back &&
       is_fully_refunded(d.s))
     d.add(ended_by_chargeback{unrefunded_items(d.s)});
-  if (has_order_refunds(d.ctx.format)) record_moved_money(d, before);
+  record_moved_money(d, before);
   if (d.s.phase == phase::disputed)
     d.made.effects.push_back(
         send_to<dispute::command>(d.s.disputes.back(), report_for_dispute(d.s)));

@@ -17,7 +17,6 @@ quantities without(quantities all, const quantities& part) {
 }
 
 refusal choose_return_address(draft& d, const user::address& to, const std::string& pointer) {
-  TRY_VOID(require_format(d.ctx.format, 7));
   TRY_VOID(user::check_address(to, pointer));
   const seller_address chosen{to};
   if (d.s.return_address != chosen) d.add(return_address_set{chosen});
@@ -27,23 +26,19 @@ refusal choose_return_address(draft& d, const user::address& to, const std::stri
 }  // namespace
 
 void offer_return_address(draft& d, const std::optional<user::address>& saved) {
-  if (saved && !d.s.return_address && d.s.details.delivery != shipping_method::pickup &&
-      has_kept_sales(d.ctx.format))
+  if (saved && !d.s.return_address && d.s.details.delivery != shipping_method::pickup)
     d.add(return_address_set{{*saved}});
 }
 
 refusal start_return(draft& d, postage_payer payer) {
-  if (has_kept_sales(d.ctx.format)) {
-    return_changed e{*d.s.latest_return};
-    e.latest.postage_paid_by = payer;
-    d.add(std::move(e));
-  }
+  return_changed e{*d.s.latest_return};
+  e.latest.postage_paid_by = payer;
+  d.add(std::move(e));
   return d.advance(milestone::return_approved);
 }
 
 refusal handle(draft& d, const request_return& c) {
   const auto photos = c.body.photos.value_or(std::vector<picture_id>{});
-  if (d.s.latest_return || !photos.empty()) TRY_VOID(require_format(d.ctx.format, 7));
   TRY_VOID(dispute::check_photos(photos));
   TRY(items, choose_items(unrefunded_items(d.s), c.body.lines));
   return_changed e{{.items = std::move(items), .reason = c.body.reason.value}};
@@ -54,7 +49,6 @@ refusal handle(draft& d, const request_return& c) {
 }
 
 refusal handle(draft& d, const approve_return& c) {
-  if (c.body != approval_body{}) TRY_VOID(require_format(d.ctx.format, 7));
   const auto asked = *d.s.latest_return;
   TRY(items, choose_items(asked.items, c.body.lines));
   if (items != asked.items && is_sold_by_business(d.s))

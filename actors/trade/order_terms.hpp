@@ -28,15 +28,6 @@ struct terms {
   bool is_delivery_arranged = false;
   static constexpr std::string_view packed_only_if_set[] = {"holds_until_completed", "first_sales",
                                                             "is_delivery_arranged"};
-
-  /// Returns the terms without the holds that a node of an older data format would not end.
-  terms in_format(std::uint32_t format) const {
-    if (has_timed_payouts(format)) return *this;
-    auto older = *this;
-    older.holds_until_completed = false;
-    older.first_sales.reset();
-    return older;
-  }
 };
 RESALEHUB_DESCRIBE(terms, commission_bp, ship_ms, receive_ms, return_ms, hold_ms,
                    holds_until_completed, first_sales, is_delivery_arranged)

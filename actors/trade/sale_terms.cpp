@@ -4,11 +4,6 @@
 
 namespace resalehub {
 
-const market::active_settings* settings_for_sales(const settings_pointer& settings,
-                                                  std::uint32_t format) {
-  return has_market_settings(format) ? settings.get() : nullptr;
-}
-
 std::optional<sale_obstacle> find_sale_obstacle(const market::active_settings* settings,
                                                 const listing::quote& quote) {
   if (settings == nullptr) return std::nullopt;
@@ -27,7 +22,7 @@ problem sale_obstacle_problem(sale_obstacle obstacle) {
 }
 
 std::optional<problem> check_can_be_sold(const context& ctx, const listing::quote& quote) {
-  const auto obstacle = find_sale_obstacle(settings_for_sales(ctx), quote);
+  const auto obstacle = find_sale_obstacle(ctx.settings.get(), quote);
   return obstacle ? std::optional{sale_obstacle_problem(*obstacle)} : std::nullopt;
 }
 

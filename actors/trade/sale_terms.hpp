@@ -1,6 +1,7 @@
 #pragma once
 /// Applies the settings of the market to the sale of a listing: whether it can be bought, and
-/// which fees apply. Carts, offers and checkouts ask here. Pure functions, any thread.
+/// which fees apply. Carts, offers and checkouts ask here. With null settings there is no obstacle
+/// and no fee rule. Pure functions, any thread.
 
 #include <optional>
 #include <string_view>
@@ -9,14 +10,6 @@
 #include "actors/market/fee_formula.hpp"
 
 namespace resalehub {
-
-/// Returns null if there are no settings, or if the cluster's format cannot store what follows from
-/// them. The functions below then find no obstacle and no rules.
-const market::active_settings* settings_for_sales(const settings_pointer& settings,
-                                                  std::uint32_t format);
-inline const market::active_settings* settings_for_sales(const context& ctx) {
-  return settings_for_sales(ctx.settings, ctx.format);
-}
 
 BOOST_DEFINE_ENUM_CLASS(sale_obstacle, classified_ad, currency_not_allowed)
 

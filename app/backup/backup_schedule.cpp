@@ -50,8 +50,6 @@ void backup_schedule::run(node& running, const std::string& admin_address) {
 
 bool backup_schedule::may_back_up(node& running, instant due) const {
   if (!running.leads(0) || running.clock().state() != clock_state::right) return false;
-  // The previous version must still be able to use the location after a rollback.
-  if (!has_incremental_backups(running.entities().cluster_format())) return false;
   // A restored copy first gives the original the time to show that it still uses the location.
   const auto restore = running.admin().local_view()->restore;
   return !restore || due < restore->restored_at ||

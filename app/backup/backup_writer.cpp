@@ -62,9 +62,8 @@ class row_chunker final : public write_visitor {
 /// Returns true if log indexes in `previous` still name the same entries. That is certain only if a
 /// node has run ever since: a data folder may have been replaced by an older copy of itself.
 bool is_continued_by(const backup_manifest& previous, const started_backup& now) {
-  return has_incremental_backups(now.format) && !previous.source.log_indexes.empty() &&
-         previous.source.cluster == now.cluster && now.running_since <= previous.source.moment &&
-         previous.source.moment <= now.moment;
+  return !previous.source.log_indexes.empty() && previous.source.cluster == now.cluster &&
+         now.running_since <= previous.source.moment && previous.source.moment <= now.moment;
 }
 
 class backup_writer {

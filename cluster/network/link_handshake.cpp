@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "base/data_format.hpp"
 #include "cluster/network/certificates.hpp"
 
 namespace resalehub {
@@ -34,7 +35,8 @@ bool is_other_cluster(const link_hello& hello, const link_identity& ours) {
 }
 
 link_fault check_version_and_name(const link_hello& hello, const hello_expectation& expected) {
-  if (hello.version != link_version) return link_fault::other_version;
+  if (hello.version != link_version || hello.format < expected.ours.peer_format_min)
+    return link_fault::other_version;
   if (hello.name.empty()) return link_fault::malformed;
   if (expected.certificate_name.value_or(hello.name) != hello.name) return link_fault::wrong_name;
   return link_fault::none;
@@ -77,7 +79,8 @@ link_hello make_hello(const link_identity& ours, link_fault refusal) {
           .name = ours.name,
           .incarnation = ours.incarnation,
           .refused = refusal == link_fault::none ? std::string{} : refusal_text_for(refusal),
-          .address = ours.address};
+          .address = ours.address,
+          .format = data_format};
 }
 
 link_fault check_client_hello(const link_hello& hello, const hello_expectation& expected) {

@@ -24,9 +24,10 @@ reloadable_tls_context make_link_tls_context(tls_files files, const std::string&
 struct link_identity {
   std::string cluster;  ///< the cluster's id; empty until the node has joined
   std::string name;
-  node_number node = 0;           ///< the node's number; 0 until it has joined
-  std::uint64_t incarnation = 0;  ///< a counter that grows with every start of the process
-  std::string address = {};       ///< where other nodes connect; empty: that is not announced
+  node_number node = 0;               ///< the node's number; 0 until it has joined
+  std::uint64_t incarnation = 0;      ///< a counter that grows with every start of the process
+  std::string address = {};           ///< where other nodes connect; empty: that is not announced
+  std::uint32_t peer_format_min = 0;  ///< a node with an older `link_hello::format` is refused
 };
 
 inline constexpr std::uint32_t link_version = 1;
@@ -43,8 +44,9 @@ struct link_hello {
   /// ends.
   std::string refused;
   std::string address = {};  ///< where the sender accepts connections of other nodes now
+  std::uint32_t format = 0;  ///< the newest data format that the sender reads; 0 before format 8
 };
-RESALEHUB_DESCRIBE(link_hello, version, cluster, node, name, incarnation, refused, address)
+RESALEHUB_DESCRIBE(link_hello, version, cluster, node, name, incarnation, refused, address, format)
 
 /// Makes this node's hello. `refusal` is the reason if the other node is refused, else `none`.
 link_hello make_hello(const link_identity& ours, link_fault refusal);

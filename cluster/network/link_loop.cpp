@@ -437,7 +437,7 @@ void link_loop::search_peers_without_majority(std::int64_t now) {
   const bool is_due = !has_majority && search_at_us_ != 0;
   search_at_us_ = has_majority ? 0 : now + options_.search_ms * 1000;
   if (!is_due) return;
-  for (const auto& address : options_.search_addresses) spawn(greet(address));
+  for (const auto& address : options_.search_addresses) spawn(greet(address, {}));
   if (searches_++ % searches_per_log_line != 0) return;
   std::string missing, tried;
   for (const auto& [node, one] : peers_)
@@ -451,11 +451,12 @@ void link_loop::search_peers_without_majority(std::int64_t now) {
        {"also_trying", tried.empty() ? "nothing: list new addresses in the option join" : tried}});
 }
 
-link_task<void> link_loop::greet(std::string address) {
+link_task<void> link_loop::greet(std::string address, std::function<void(link_fault)> ended) {
   auto made = make_connection(link_socket(io_));
   auto fault = co_await made->connect(std::move(address));
   if (fault == link_fault::none) fault = co_await exchange_hellos_as_client(made, nullptr);
   close_pending_connection(made, fault);
+  if (ended) ended(fault);
 }
 
 /// Call this only with a hello whose name matches its certificate.

@@ -48,6 +48,7 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
   void reload_certificates();
   link_task<void> request_join(std::vector<std::string> addresses, std::string request,
                                tls_links::join_callback answered);
+  link_task<void> greet(std::string address, std::function<void(link_fault)> ended);
 
  private:
   using connection = std::shared_ptr<link_connection>;
@@ -80,7 +81,6 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
 
   // -- peers at new addresses ---
   void search_peers_without_majority(std::int64_t now);
-  link_task<void> greet(std::string address);
   void learn_address(const link_hello& hello);
 
   // -- all connections ---

@@ -37,10 +37,6 @@ constexpr node_number node_of(member_number member) {
 constexpr std::uint64_t added_index_of(member_number member) {
   return (member >> 32 >> node_number_bits) << 32 | (member & UINT32_MAX);
 }
-/// Returns true if the entry with this index may add a member in a cluster of this data format.
-constexpr bool may_add_member_at(std::uint64_t index, std::uint32_t format) {
-  return index <= (has_automatic_partitions(format) ? added_index_max : UINT32_MAX);
-}
 
 /// The members of a Raft group. All three lists are sorted.
 struct membership {

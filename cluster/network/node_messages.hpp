@@ -58,7 +58,6 @@ struct idle_group {
 /// Stands for the heartbeats, and the responses to them, of all idle groups that the sender and the
 /// receiver share (cluster/node/idle_partitions.hpp).
 struct idle_announcement {
-  static constexpr std::uint32_t format = 6;  ///< nodes with older formats do not know it
   /// Announcements are this many ticks further apart than heartbeats, and a sleeping follower waits
   /// that much longer for its leader. The default interval equals that of the `node_report`, so
   /// both messages usually leave in one write to the socket.

@@ -47,6 +47,10 @@ void tls_links::request_join(std::vector<std::string> addresses, std::string req
   loop_->spawn(loop_->request_join(std::move(addresses), std::move(request), std::move(answered)));
 }
 
+void tls_links::greet(std::string address, std::function<void(link_fault)> ended) {
+  loop_->spawn(loop_->greet(std::move(address), std::move(ended)));
+}
+
 const link_metrics& tls_links::metrics() const { return loop_->metrics(); }
 
 }  // namespace resalehub

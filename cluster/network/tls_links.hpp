@@ -75,6 +75,9 @@ class tls_links final : public links {
   /// failure is `forbidden` if every node belongs to another cluster. Any thread.
   void request_join(std::vector<std::string> addresses, std::string request,
                     join_callback answered);
+  /// Only exchanges hellos with the node at this address, within `handshake_ms`. Calls `ended` on
+  /// the links' thread, with `none` if both nodes accept each other. Any thread.
+  void greet(std::string address, std::function<void(link_fault)> ended);
 
   const link_metrics& metrics() const;
 

@@ -1,6 +1,23 @@
 #include "cluster/node/format_gate.hpp"
 
+#include <algorithm>
+#include <future>
+
 namespace resalehub {
+namespace {
+
+constexpr milliseconds greeting_poll_interval{10};
+
+problem skipped_version_problem(const std::string& running, std::uint32_t retired_format) {
+  return {code::forbidden,
+          "The cluster has data format " + std::to_string(retired_format) + ", and " + running +
+              " runs an older version of resalehub, beside which this version cannot work. Either "
+              "stop all nodes and then start each with this version, or upgrade one version at a "
+              "time until `resalehub ctl format` shows data format " +
+              std::to_string(oldest_written_format) + ". The older version can still start here."};
+}
+
+}  // namespace
 
 bool should_mark_directory(std::uint32_t format, const roster& known,
                            const format_reports& reports) {
@@ -26,6 +43,46 @@ std::optional<controller::open_format> make_gate_opening(const controller::view&
     if (found == reports.end() || found->second.directory < data_format) return std::nullopt;
   }
   return controller::open_format{.format = data_format, .last_node = record.nodes.back().number};
+}
+
+std::optional<problem> check_request_format(const request_envelope& request,
+                                            std::uint32_t cluster_format,
+                                            const decltype(host_ports::kinds)& kinds) {
+  if (cluster_format >= data_format) return std::nullopt;
+  const bool is_query = request.mode == request_mode::query;
+  const bool is_command =
+      request.mode == request_mode::command || request.mode == request_mode::keyed;
+  if (!(is_query || is_command) || kind_of_caller(request.by) == caller_kind::entity)
+    return std::nullopt;
+  const auto* kind = kinds(request.to.kind);
+  if (kind == nullptr) return std::nullopt;
+  return require_format(cluster_format, kind->make_entity()->needed_format(request.body, is_query));
+}
+
+std::optional<std::uint32_t> find_retired_format(std::uint32_t directory_format,
+                                                 const roster& known) {
+  const auto format =
+      known.version == 0 ? directory_format : std::min(directory_format, known.format);
+  return format < oldest_written_format ? std::optional{format} : std::nullopt;
+}
+
+std::optional<problem> check_no_older_node_runs(tls_links& links, const std::vector<peer>& peers,
+                                                std::uint32_t retired_format,
+                                                const std::function<bool(milliseconds)>& pause) {
+  std::vector<std::future<link_fault>> faults;
+  for (const auto& one : peers) {
+    auto promise = std::make_shared<std::promise<link_fault>>();
+    faults.push_back(promise->get_future());
+    links.greet(one.address, [promise](link_fault fault) { promise->set_value(fault); });
+  }
+  for (std::size_t n = 0; n < peers.size(); ++n) {
+    while (faults[n].wait_for(std::chrono::seconds{0}) != std::future_status::ready)
+      if (!pause(greeting_poll_interval))
+        return problem{code::shard_unavailable, "The node was stopped before it had started."};
+    if (faults[n].get() == link_fault::other_version)
+      return skipped_version_problem(peers[n].name, retired_format);
+  }
+  return std::nullopt;
 }
 
 }  // namespace resalehub

@@ -10,6 +10,7 @@
 #include "actors/runtime/actor_scheduler.hpp"
 #include "base/log.hpp"
 #include "base/text.hpp"
+#include "cluster/node/format_gate.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/node_actors.hpp"
 #include "cluster/node/node_purge.hpp"
@@ -136,6 +137,7 @@ class real_node final : public node {
   result<done> open_data_directory(const directory_identity& fresh);
   result<done> load_identity();
   void announce_new_market() const;
+  result<done> pass_gates(std::uint32_t retired_format);
   result<std::unique_ptr<tls_links>> open_links(link_identity identity);
   result<done> open_stores();
   node_actors_ports actor_ports();
@@ -193,6 +195,8 @@ result<done> real_node::open() {
   const auto earlier_id = data_directory::read_market_id(options_.directory, ports_.storage_keys);
   if (auto loaded = load_identity(); !loaded) return loaded;
   if (earlier_id && earlier_id->empty()) announce_new_market();
+  const auto retired_format = find_retired_format(directory_format_, known_);
+  if (retired_format) TRY_VOID(pass_gates(*retired_format));
   auto& preferences = options_.actors.placement.preferences;
   TRY(combined,
       placement::combine_preferences(preferences, options_.label_rules, options_.actors.parts));
@@ -200,7 +204,8 @@ result<done> real_node::open() {
   TRY(links, open_links({.cluster = options_.actors.cluster,
                          .name = options_.name,
                          .node = options_.actors.self,
-                         .incarnation = start_count}));
+                         .incarnation = start_count,
+                         .peer_format_min = retired_format ? data_format : 0}));
   links_ = std::move(links);
   if (auto stores = open_stores(); !stores) return stores;
 
@@ -290,6 +295,28 @@ void real_node::announce_new_market() const {
              {"directory", options_.directory},
              {"payments", options_.actors.market.payments.text()}});
   ports_.notify_operator("created the new, empty market " + id + " in " + options_.directory);
+}
+
+/// Marks a directory whose format this version does not write (format_gate.hpp).
+result<done> real_node::pass_gates(std::uint32_t retired_format) {
+  if (directory_format_ == data_format) return done{};
+  no_op_link_listener listener;
+  TRY(links, tls_links::make(options_.links,
+                             {.cluster = options_.actors.cluster,
+                              .name = options_.name,
+                              .peer_format_min = data_format},
+                             {*ports_.clock, *ports_.entropy}));
+  links->start(listener);
+  TRY_VOID(check_no_older_node_runs(*links, peers_of(known_, options_.actors.self), retired_format,
+                                    ports_.pause));
+  TRY_VOID(directory_->upgrade_format());
+  directory_format_ = data_format;
+  log_event(log_level::warning, "format_gates_passed",
+            {{"from", retired_format}, {"to", data_format}});
+  ports_.notify_operator("upgraded its data from format " + std::to_string(retired_format) +
+                         " to " + std::to_string(data_format) +
+                         "; older versions cannot open it any more");
+  return done{};
 }
 
 /// Opens the port for other nodes, and stores the addresses of this node in its join request.

@@ -35,8 +35,8 @@ struct node_ports {
   std::map<std::string, external_port*> external_ports;
   /// Lets the thread that starts or stops the node wait. Returns false if it should wait no longer.
   std::function<bool(milliseconds)> pause;
-  /// Called with a message for the operator when the node creates a market, and whenever it has to
-  /// keep waiting to join its cluster.
+  /// Called with a message for the operator when the node creates a market or upgrades its data,
+  /// and whenever it has to keep waiting to join its cluster.
   std::function<void(const std::string&)> notify_operator;
   /// Called with the reason when this node was removed from its cluster or refused by it. Any
   /// thread; perhaps several times.

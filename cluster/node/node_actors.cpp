@@ -8,6 +8,7 @@
 #include "actors/runtime/actor_scheduler.hpp"
 #include "base/message_pack.hpp"
 #include "cluster/node/controller_actor.hpp"
+#include "cluster/node/format_gate.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/node/partition_actor.hpp"
@@ -190,6 +191,8 @@ node_actors::queue_lengths node_actors::partition_queue_lengths() const {
 /// leads the partition (continues in partition_actor::accept), otherwise to the peer router
 /// (peer_router_actor.cpp), which forwards it to the leader's node.
 void node_actors::send(request_envelope request) {
+  if (auto refusal = check_request_format(request, context_.cluster_format, context_.ports.kinds))
+    return refuse(request, *std::move(refusal));
   const auto partition = context_.map.partition_of(request);
   if (context_.leads[partition].load(std::memory_order_relaxed))
     context_.send_to_partition(std::move(request));

@@ -446,9 +446,7 @@ void partition_actor::on_leader_changed(const leader_hint& now) {
 /// Carries out a command of the controller (controller_actor::send_replica_command).
 void partition_actor::execute_replica_command(const replica_command& command) {
   switch (command.kind) {
-    case replica_command_kind::change:
-      replica_.change_members(command, node_.cluster_format);
-      break;
+    case replica_command_kind::change: replica_.change_members(command); break;
     case replica_command_kind::lead:
       if (!host_.is_leading() || handover_ || command.to == replica_.member()) return;
       if (!replica_.members().is_voter(command.to)) return;

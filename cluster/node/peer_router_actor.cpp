@@ -195,8 +195,7 @@ void peer_router_actor::tick_partitions() {
   update_sleep();
   for (const auto partition : idle_.tick(node_.partitions.size(), node_.ports.clock->now()))
     caf::anon_send(node_.partitions[partition], partition_tick{});
-  const bool is_due = ticks_ % idle_.interval_ticks() == 0;
-  if (!is_due || node_.cluster_format < idle_announcement::format) return;
+  if (ticks_ % idle_.interval_ticks() != 0) return;
   for (const auto peer : connected_)
     if (auto announcement = idle_.take_announcement_for(peer)) (void)send(peer, *announcement);
 }
@@ -450,9 +449,6 @@ void peer_router_actor::handle_message(node_number, remote_rows& rows) {
 void peer_router_actor::handle_message(node_number from, leadership_announcement& announcement) {
   // A map was lost on its way. If this node has the older one, the peer responds with its own.
   if (announcement.map_version != roster_.map.version) (void)send(from, roster_);
-  // Nodes of format 6 send their time only with their load.
-  if (!announcement.clock && announcement.load)
-    announcement.clock = {.wall = announcement.load->at};
   if (connected_.contains(from)) node_.clock.on_reading(from, announcement.clock);
   if (announcement.load) peer_loads_[from] = *std::move(announcement.load);
   for (const auto& hint : announcement.partitions)

@@ -100,8 +100,6 @@ std::optional<problem> check_profile(const state& s, const std::string& key,
   };
   if (profile.role == node_role::gateway && std::ranges::none_of(s.nodes, could_hold_data))
     return problem{code::invalid_transition, "a gateway node needs another node that holds data"};
-  // The previous version would drop the profile from the record.
-  if (!s.nodes.empty() && profile != node_profile{}) return require_format(s.format, 6);
   return std::nullopt;
 }
 
@@ -278,7 +276,6 @@ decision_result on(const state& s, const record_members& c) {
 // -- decide: splits and merges --------------------------------------------------------------------
 
 std::optional<problem> check_move_from(const state& s, placement::partition_number source) {
-  if (auto refused = require_format(s.format, 6)) return refused;
   if (source >= map_of(s).ranges.size())
     return problem{code::not_found, "there is no partition with this number"};
   if (s.map.move) return problem{code::invalid_transition, "another split or merge is running"};
@@ -341,7 +338,7 @@ decision_result start_merge(const state& s, placement::partition_number partitio
 
 decision_result with_move_reason(const state& s, decision_result move, placement::move_reason why,
                                  instant now) {
-  if (!move || !has_automatic_partitions(s.format)) return move;
+  if (!move) return move;
   auto resizing = s.resizing;
   resizing.phase = placement::resizing_phase::moving;
   resizing.last_move = placement::started_move{.reason = why, .at = now};
@@ -369,7 +366,6 @@ decision_result on(const state& s, const merge& c, const context& ctx) {
 
 decision_result on(const state& s, const resize& c, const context& ctx) {
   const auto& [reason, partition, split_at] = c.step;
-  TRY_VOID(require_format(s.format, 7));
   TRY_VOID(check_move_from(s, partition));
   if (c.version != s.version)
     return problem{code::invalid_transition, "the cluster has changed since this was planned"};
@@ -379,7 +375,6 @@ decision_result on(const state& s, const resize& c, const context& ctx) {
 }
 
 decision_result change_resizing(const state& s, const placement::resizing_record& wanted) {
-  TRY_VOID(require_format(s.format, 7));
   if (wanted == s.resizing) return decision_with_empty_reply({});
   return decision_with_empty_reply({resizing_changed{wanted}});
 }

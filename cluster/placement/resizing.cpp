@@ -242,8 +242,7 @@ std::optional<resizing_phase> find_obstacle(const resizing_view& view) {
   const auto& nodes = view.nodes;
   const auto is_newer = [&](const data_node& one) { return one.program_format > view.format; };
   if (view.map.move) return resizing_phase::moving;
-  if (!has_automatic_partitions(view.format) || std::ranges::any_of(nodes, is_newer))
-    return resizing_phase::upgrading;
+  if (std::ranges::any_of(nodes, is_newer)) return resizing_phase::upgrading;
   if (std::ranges::any_of(nodes, &data_node::is_draining)) return resizing_phase::draining;
   if (!std::ranges::all_of(nodes, &data_node::is_usable)) return resizing_phase::node_unavailable;
   return std::nullopt;

@@ -379,11 +379,11 @@ void replica::transfer_leadership(member_number to) {
 /// Proposes new members to the group. New learners get a member id here. When the change is
 /// committed, the group sends them Raft messages, and the first message creates the replica on
 /// their node (`receive(raft_message_batch)`).
-void replica::change_members(const replica_command& command, std::uint32_t format) {
+void replica::change_members(const replica_command& command) {
   if (!group_ || !is_leader() || command.index != members_.index) return;
   membership wanted{.voters = command.voters, .learners = command.learners, .outgoing = {}};
   const auto added_index = group_->last_index() + 1;
-  if (!command.added.empty() && !may_add_member_at(added_index, format)) return;
+  if (!command.added.empty() && added_index > added_index_max) return;
   for (const auto node : command.added)
     wanted.learners.push_back(make_member_number(node, added_index));
   std::sort(wanted.voters.begin(), wanted.voters.end());

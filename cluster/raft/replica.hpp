@@ -88,7 +88,7 @@ class replica {
   /// Asks the group to confirm the leadership for a read. Returns false if it cannot do so now.
   bool read_index(std::uint64_t context);
   /// Carries out a command of the controller, unless the members have changed since it was sent.
-  void change_members(const replica_command& command, std::uint32_t format = data_format);
+  void change_members(const replica_command& command);
   /// The partitions of a node share one limit, and splits add partitions.
   void set_log_tail_bytes_max(std::uint64_t bytes) { options_.log_tail_bytes_max = bytes; }
   void transfer_leadership(member_number to);

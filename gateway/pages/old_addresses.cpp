@@ -161,7 +161,6 @@ bool is_api_path(std::string_view path) {
 
 task<result<std::string>> find_moved_page(const page_visit& visit) {
   const auto& cluster = visit.loop.shared.ports.entities;
-  if (!has_imported_markets(cluster.cluster_format())) co_return no_resource_problem();
   std::vector<request_envelope> queries;
   for (const auto& address : old_addresses_matching(visit.request.path, visit.request.query))
     queries.push_back(request_to(redirect::derive_id(address, cluster.parts()),

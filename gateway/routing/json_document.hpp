@@ -48,7 +48,7 @@ concept has_later_members = requires(T& part) {
 
 /// Collects the people of a document, and calls `show_by_settings` for each part whose type has
 /// such a function. If support acts as a user, it calls `hide_from_support` in the same way.
-/// `fill_later_members` completes a reply that a node of the previous version has made.
+/// `fill_later_members` completes a reply that an earlier version has made or stored.
 struct document_reader {
   bool is_support = false;
   settings_pointer settings = {};

@@ -261,6 +261,7 @@ std::vector<code> problem_codes_of(const route& row) {
   if (row.served_on != listener::public_api) out.insert(code::unauthenticated);
   if (row.effective_rate_class() != rate_class::none) out.insert(code::rate_limited);
   if (row.needs_fresh_proof) out.insert(code::proof_required);
+  if (row.since_format != 0) out.insert(code::invalid_transition);
   if (!row.parameters.empty()) out.insert({code::invalid_parameter});
   if (std::any_of(row.parameters.begin(), row.parameters.end(),
                   [](const parameter_spec& one) { return one.name == "cursor"; }))

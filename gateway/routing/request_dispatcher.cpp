@@ -323,6 +323,8 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
   limit = take_rate_limit_permit(context.loop, context.row.effective_rate_class(), bucket);
   if (!limit.allowed) co_return rate_limited_problem(limit);
   if (auto refusal = check_rights(context.row, context.rights)) co_return refusal;
+  const auto format = context.services().ports.entities.cluster_format();
+  if (auto refusal = require_format(format, context.row.since_format)) co_return refusal;
   if (auto refusal = check_headers_and_parameters(context)) co_return refusal;
   if (auto refusal = parse_json_body(context)) co_return refusal;
   if (context.row.needs_fresh_proof) co_return co_await check_fresh_proof(context);

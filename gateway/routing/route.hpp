@@ -151,6 +151,8 @@ struct route {
   bool moves_money = false;
   /// Programs call this route of the admin listener all the time, so the audit log leaves it out.
   bool is_routine = false;
+  /// The route is refused until the cluster has this data format (base/data_format.hpp).
+  std::uint32_t since_format = 0;
 
   /// Such a route sends its requests as `staff_caller`, not as the signed-in user.
   bool is_for_staff() const { return caller >= access::staff; }

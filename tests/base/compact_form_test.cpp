@@ -44,8 +44,6 @@ TEST_CASE("golden bytes of the compact form") {
       "c886e3c701f5c70076c128d47b8225cd03e8432044a031d400c931d400");
   CHECK(packed(unpack_trusted<compact_samples::line>(compact)) == plain);
   CHECK(message_pack_as_json(compact) == message_pack_as_json(plain));
-  CHECK(row_in_format(plain, 6) == plain);
-  CHECK(row_in_format(plain, 7) == compact);
 }
 
 TEST_CASE("the numbers of the well-known names never change") {

@@ -15,12 +15,53 @@ struct sample {
 };
 RESALEHUB_DESCRIBE(sample, name, owner, stars, wait, why)
 
+struct old_terms {
+  std::int64_t days = 0;
+};
+RESALEHUB_DESCRIBE(old_terms, days)
+struct terms {
+  std::int64_t days = 0;
+  since_format<9, std::int64_t> fee = {};
+};
+RESALEHUB_DESCRIBE_GROUP(terms, days, fee)
+struct offer {
+  terms asked;
+  std::vector<terms> others = {};
+};
+RESALEHUB_DESCRIBE(offer, asked, others)
+struct bid {
+  static constexpr std::uint32_t since_format = 8;
+  partial<terms> changes;
+};
+RESALEHUB_DESCRIBE(bid, changes)
+using command = std::variant<offer, bid>;
+
+TEST_CASE("a field of a later data format changes the packed bytes only if it is set") {
+  CHECK(packed(terms{3}) == packed(old_terms{3}));
+  CHECK(packed(command{offer{{3}}}).find("fee") == std::string::npos);
+  const terms with_fee{3, 0};
+  CHECK(unpack_trusted<terms>(packed(with_fee)) == with_fee);
+  CHECK_FALSE(with_fee == terms{3});
+  CHECK(to_json(terms{3}) == R"({"days":3,"fee":null})");
+  CHECK(from_json<terms>(R"({"days":3,"fee":0})").value() == with_fee);
+  CHECK(from_json<terms>(R"({"days":3})").value() == terms{3});
+}
+
+TEST_CASE("a packed command needs the newest data format that one of its parts declares") {
+  const auto needed_by = [](const command& c) { return format_needed_by<command>(packed(c)); };
+  CHECK(needed_by(offer{{3}, {{4}}}) == 0);
+  CHECK(needed_by(offer{{3, 5}}) == 9);
+  CHECK(needed_by(offer{{3}, {{4}, {4, 0}}}) == 9);
+  bid later;
+  later.changes.set(&terms::fee, {});
+  CHECK(needed_by(later) == 8);
+  later.changes.set(&terms::fee, 5);
+  CHECK(needed_by(later) == 9);
+}
+
 TEST_CASE("a value is read from the encoding of each data format") {
   const sample written{"  long text", {}, {467}, milliseconds{5}, code::not_found};
-  CHECK(encode_in_format(written, 6) == to_json(written));
-  CHECK(encode_in_format(written, 7) == packed(written));
-  for (const auto format : {6U, 7U}) {
-    const auto bytes = encode_in_format(written, format);
+  for (const auto& bytes : {to_json(written), packed(written)}) {
     CHECK(decode_any_format<sample>(bytes).value() == written);
     CHECK(json_of_any_format<sample>(bytes).text == to_json(written));
   }

@@ -117,8 +117,8 @@ TEST_CASE("a snippet marks the matches and does not split characters") {
     std::string text;
     listing_index index;
     index.put(0, listing);
-    const auto found = index.search({.criteria = {.q = "velo"}, .reads_views = true}, {0},
-                                    [&](auto, auto) { return listing; });
+    const auto found =
+        index.search({.criteria = {.q = "velo"}}, {0}, [&](auto, auto) { return listing; });
     for (const auto& part : found.hits.at(0).view->snippet)
       text += part.highlighted ? '[' + part.text + ']' : part.text;
     return text;

@@ -59,6 +59,7 @@ node_actors_options options_for(const run_options& of) {
                     .split_requests_per_s = static_cast<std::uint64_t>(thresholds.between(4, 30)),
                     .split_bytes = std::uint64_t{128 << 10} << thresholds.below(4)};
   }
+  out.limits.filled_formats = list_filled_formats();
   if (of.limits == size_limits::small) {
     out.log_tail_bytes_max = 4096 * of.partitions;
     out.sync_every_bytes = 16'384;

@@ -62,8 +62,8 @@ unsigned mode_of(const std::string& path) {
 TEST_CASE("a newer format is refused whatever else the directory contains", "[data_directory]") {
   const temporary_directory temporary;
   REQUIRE(open(temporary.path).ok());
-  write(temporary.in("identity"), R"({"format": 8, "cluster": {"new": "shape"}})");
-  CHECK(refusal(temporary.path).find("has format 8, which only a newer version") !=
+  write(temporary.in("identity"), R"({"format": 99, "cluster": {"new": "shape"}})");
+  CHECK(refusal(temporary.path).find("has format 99, which only a newer version") !=
         std::string::npos);
 }
 
@@ -74,7 +74,7 @@ TEST_CASE("the previous format stays until it is upgraded", "[data_directory]") 
   reopen();
   CHECK(reopen()->identity().format == 5);
   REQUIRE(reopen()->upgrade_format());
-  CHECK(reopen()->identity().format == 7);
+  CHECK(reopen()->identity().format == data_format);
   CHECK(reopen()->identity().node == 3);
 }
 

@@ -93,7 +93,7 @@ TEST_CASE("the encoding of a write list does not change", "[write_list]") {
 
 TEST_CASE("a compressed write list has the same operations, or none if it is cut", "[write_list]") {
   const auto list = one_of_each().take();
-  const auto compressed = GENERATE_REF(compress_write_list(list), compress_log_entry(list, 6));
+  const auto compressed = GENERATE_REF(compress_write_list(list), compress_log_entry(list));
   CHECK(compressed.size() < list.size() / 2);
   recorder expected, found;
   for (std::size_t size = 1; size < compressed.size(); ++size)
@@ -103,11 +103,10 @@ TEST_CASE("a compressed write list has the same operations, or none if it is cut
   CHECK(found.seen == expected.seen);
 }
 
-TEST_CASE("a log entry uses the dictionary only from data format 6 on", "[write_list]") {
+TEST_CASE("a log entry is compressed with the dictionary", "[write_list]") {
   write_list list;
   list.put(family::requests, "key", R"({"saved_for_later":[],"coupons":[],"problems":[]})");
-  CHECK(compress_log_entry(list.bytes(), 5) == compress_write_list(list.bytes()));
-  CHECK(compress_log_entry(list.bytes(), 6).size() < list.bytes().size() / 2);
+  CHECK(compress_log_entry(list.bytes()).size() < list.bytes().size() / 2);
 }
 
 TEST_CASE("the dictionary of stored log entries does not change", "[write_list]") {

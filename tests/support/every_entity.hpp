@@ -48,9 +48,8 @@ void check_view_in_all_formats(const State& state, const entity_id& viewer) {
     using view = typename protocol_of<State>::view_type;
     if constexpr (described_struct<view>) {
       const auto shown = view_of(state, viewer);
-      for (const auto format : {6U, data_format})
-        REQUIRE(to_json(decode_any_format<view>(encode_in_format(shown, format)).value()) ==
-                to_json(shown));
+      for (const auto& bytes : {to_json(shown), packed(shown)})
+        REQUIRE(to_json(decode_any_format<view>(bytes).value()) == to_json(shown));
     }
   }
 }

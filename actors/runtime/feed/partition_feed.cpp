@@ -211,7 +211,7 @@ void partition_feed::append(std::vector<feed_event> events, write_list& rows) {
 void partition_feed::write_rows(write_list& rows) {
   for (auto& row : make_event_rows(feed_index, unwritten_))
     rows.put(family::rows, keys::index_row_key(partition_, row.index, row.key),
-             row_in_format(std::move(row.value), ports_.entities->cluster_format()));
+             to_compact_form(std::move(row.value)));
   if (recent_.size() + unwritten_.size() > recent_events_max) recent_.clear();
   std::ranges::move(unwritten_, std::back_inserter(recent_));
   unwritten_.clear();

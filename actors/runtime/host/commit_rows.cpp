@@ -34,7 +34,7 @@ class decision_writer {
     add_delivery(queued_send{.to = effect.to,
                              .command = std::move(effect.command),
                              .tag = std::move(effect.tag),
-                             .is_idempotent = effect.is_idempotent && may_omit_records});
+                             .is_idempotent = effect.is_idempotent});
   }
   void operator()(call_port& effect) {
     add_delivery(queued_call{.port = std::move(effect.port),
@@ -64,7 +64,6 @@ class decision_writer {
   }
 
   std::uint64_t next_number = 0;
-  bool may_omit_records = false;
   stored_commit commit;
   std::vector<outgoing_delivery> deliveries;
 
@@ -96,23 +95,21 @@ void write_record(const commit_context& context, const entity_id& entity,
                   const stored_entity_record& record, cached_entity& slot, write_list& rows) {
   slot.has_record = true;
   rows.put(family::records, keys::entity_record_key(context.partition, entity),
-           row_in_format(encoded(record), context.format));
+           to_compact_form(encoded(record)));
 }
 
 void write_commit(const commit_context& context, const entity_id& entity,
                   const stored_commit& commit, cached_entity& slot, write_list& rows,
                   open_histories& histories) {
-  const bool is_compact = has_compact_rows(context.format);
   const bool is_new = !slot.has_record && commit.version == commit.events.size();
   // The retention sweep finds entities by their records, and deletes decisions row by row.
-  const bool needs_record = !is_compact || context.retention != nullptr;
-  const bool shares_row =
-      is_compact && (context.retention == nullptr || context.retention->events.empty());
+  const bool needs_record = context.retention != nullptr;
+  const bool shares_row = context.retention == nullptr || context.retention->events.empty();
   if (is_new && needs_record) write_record(context, entity, {}, slot, rows);
   if (shares_row) histories.add(context.partition, entity, commit, is_new && !needs_record, rows);
   else
     rows.put(family::events, keys::event_key(context.partition, entity, commit.version),
-             row_in_format(encoded(commit), context.format));
+             to_compact_form(encoded(commit)));
 }
 
 struct row_counter final : write_visitor {
@@ -152,9 +149,7 @@ std::uint32_t cause_of(const request_envelope& request) {
 std::uint32_t day_in_outbox_numbers(const entity_response& response, const host_ports& ports) {
   const auto* rule = ports.kinds(response.entity.kind)->retention;
   const bool can_be_deleted = rule != nullptr && rule->as_disposable != nullptr;
-  return can_be_deleted && has_retention(ports.entities->cluster_format())
-             ? idempotency_day_of(response.at)
-             : 0;
+  return can_be_deleted ? idempotency_day_of(response.at) : 0;
 }
 
 std::vector<outgoing_delivery> write_decision(const commit_context& context,
@@ -165,7 +160,6 @@ std::vector<outgoing_delivery> write_decision(const commit_context& context,
   const auto& entity = response.entity;
   auto& decision = std::get<packed_decision>(response.content);
   decision_writer writer{partition, entity, slot, rows, effects};
-  writer.may_omit_records = has_compact_rows(context.format);
   // The keys of deliveries must never repeat. Their numbers start from the entity's version, which
   // only grows. A decision without events does not change the version, so its numbers start from a
   // random one.
@@ -201,11 +195,11 @@ std::vector<outgoing_delivery> write_decision(const commit_context& context,
 
 void write_idempotency_record(keys::partition_number partition, instant now,
                               const request_id& request, idempotency_record record,
-                              std::uint32_t format, write_list& rows) {
+                              write_list& rows) {
   if (record.row) record.given.bytes.clear();
   rows.put(family::requests,
            keys::idempotency_record_key(partition, idempotency_day_of(now), request),
-           row_in_format(encoded(record), format));
+           to_compact_form(encoded(record)));
 }
 
 std::optional<idempotency_record> read_idempotency_record(

@@ -44,7 +44,6 @@ struct commit_context {
   std::uint32_t day;          ///< see `day_in_outbox_numbers`
   std::string fired_timer;    ///< name of the timer that sent the command; empty if none did
   const retention_rule* retention;  ///< of the entity's kind
-  std::uint32_t format;             ///< the data format of the cluster
 };
 
 /// Adds the events, snapshot, index rows and timers of the decision in `response` to `rows` or
@@ -61,7 +60,7 @@ struct commit_context {
 /// row.
 void write_idempotency_record(keys::partition_number partition, instant now,
                               const request_id& request, idempotency_record record,
-                              std::uint32_t format, write_list& rows);
+                              write_list& rows);
 /// Returns the first record that exists under one of the keys. A response in a row of its own is
 /// copied into the record; `row` stays set only if that row is missing.
 std::optional<idempotency_record> read_idempotency_record(

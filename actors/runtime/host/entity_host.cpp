@@ -391,9 +391,7 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
   }
   for (const auto& deferred : decision.deferred_replies)
     answer_deferred_request(response, deferred);
-  const auto format = ports_.entities->cluster_format();
-  const bool do_sign_ins_expire =
-      limits_.retention.sign_ins > milliseconds{0} && has_retention(format);
+  const bool do_sign_ins_expire = limits_.retention.sign_ins > milliseconds{0};
   audit_log_.append(entry.envelope, decision, response.at,
                     do_sign_ins_expire ? audit_log::topic::sign_ins : audit_log::topic::access,
                     batches_.open.rows);
@@ -407,8 +405,7 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
        .day = day_in_outbox_numbers(response, ports_),
        .fired_timer =
            keys::is_timer(trigger) ? std::string(keys::parse_timer(trigger).name) : std::string{},
-       .retention = ports_.kinds(response.entity.kind)->retention,
-       .format = format},
+       .retention = ports_.kinds(response.entity.kind)->retention},
       response, slot, batches_.open.rows, batches_.open.histories, batches_.open.effects);
   feed_.append(std::move(decision.feed_events), batches_.open.rows);
   count(ports_.metrics, &runtime_metrics::commits);
@@ -461,8 +458,7 @@ void entity_host::answer_deferred_request(const entity_response& response,
 }
 
 void entity_host::store_response(pending_request& entry, idempotency_record record, instant now) {
-  write_idempotency_record(number_, now, entry.envelope.id, std::move(record),
-                           ports_.entities->cluster_format(), batches_.open.rows);
+  write_idempotency_record(number_, now, entry.envelope.id, std::move(record), batches_.open.rows);
   idempotency_days_.add_day(idempotency_day_of(now));
   entry.recorded = true;
 }
@@ -507,7 +503,7 @@ std::string entity_host::take_batch() {
   totals_.write_open_row();
   count_rows(batches_.open.rows, ports_.metrics);
   const auto next = batches_.open.number + 1;
-  auto bytes = compress_log_entry(batches_.open.rows.take(), ports_.entities->cluster_format());
+  auto bytes = compress_log_entry(batches_.open.rows.take());
   count(ports_.metrics, &runtime_metrics::batches);
   count(ports_.metrics, &runtime_metrics::batch_bytes, bytes.size());
   batches_.in_flight.push_back(std::exchange(batches_.open, decision_batch{}));

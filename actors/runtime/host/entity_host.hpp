@@ -195,9 +195,14 @@ class entity_host {
   audit_log::writer audit_log_{number_};
   retention_sweep sweep_{number_, ports_, limits_.retention, reads_, entities_, make_sweep_calls()};
   partition_totals totals_{number_, reads_, batches_};
-  fill_sweep fill_{number_, ports_, limits_.fill_step_entities, reads_, batches_, totals_, [this] {
-                     return slots_if_undisturbed();
-                   }};
+  fill_sweep fill_{number_,
+                   ports_,
+                   limits_,
+                   reads_,
+                   batches_,
+                   totals_,
+                   [this] {
+                     return slots_if_undisturbed(); }};
   idempotency_days idempotency_days_;
   bool leading_ = false;
   bool draining_ = false;

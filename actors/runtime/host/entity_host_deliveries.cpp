@@ -116,9 +116,7 @@ void entity_host::move_chains_to_outbox() {
 }
 
 void entity_host::store_in_outbox(outgoing_delivery delivery) {
-  batches_.open.rows.put(
-      family::queue, delivery.key,
-      row_in_format(encoded(delivery.effect), ports_.entities->cluster_format()));
+  batches_.open.rows.put(family::queue, delivery.key, to_compact_form(encoded(delivery.effect)));
   batches_.open.effects.deliveries.push_back(std::move(delivery));
 }
 

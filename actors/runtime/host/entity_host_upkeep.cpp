@@ -191,16 +191,17 @@ void entity_host::start_leading() {
     stored_fill fill;
   };
   reads_.start(
-      [partition = number_, initial = ports_.map->initial_count(),
-       kinds = ports_.kinds](const state_store& store) {
+      [partition = number_, initial = ports_.map->initial_count(), kinds = ports_.kinds,
+       formats = limits_.filled_formats](const state_store& store) {
         const auto ownership = read_slot_ownership(store, partition, initial);
-        return stored_work{.ownership = ownership,
-                           .days = idempotency_days::read(store, partition),
-                           .feed = read_feed_positions(store, partition),
-                           .audit_rows = audit_log::read_last_rows(store, partition),
-                           .deliveries = read_outbox(store, partition),
-                           .totals = read_open_totals(store, partition),
-                           .fill = read_stored_fill(store, partition, ownership.slots, kinds)};
+        return stored_work{
+            .ownership = ownership,
+            .days = idempotency_days::read(store, partition),
+            .feed = read_feed_positions(store, partition),
+            .audit_rows = audit_log::read_last_rows(store, partition),
+            .deliveries = read_outbox(store, partition),
+            .totals = read_open_totals(store, partition),
+            .fill = read_stored_fill(store, partition, ownership.slots, kinds, formats)};
       },
       [this](stored_work stored) {
         leading_ = true;

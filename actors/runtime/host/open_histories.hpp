@@ -1,6 +1,6 @@
 #pragma once
 /// Collects the decisions of each entity in the open batch, so that they become one row of its
-/// history. Part of the entity host, on the partition's actor. The rows need `has_compact_rows`.
+/// history. Part of the entity host, on the partition's actor.
 /// Invariant: no row has decisions from both sides of a snapshot.
 
 #include <map>

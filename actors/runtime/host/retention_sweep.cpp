@@ -49,7 +49,7 @@ void retention_sweep::tick() {
   next_sweep_ = std::min(next_sweep_, now + *interval_);  // the clock may have been set back
   if (!position_ && now >= next_sweep_) {
     next_sweep_ = now + *interval_;
-    if (has_retention(ports_.entities->cluster_format())) position_.emplace();
+    position_.emplace();
   }
   if (!position_) return;
   const auto scope = current_scope();

@@ -24,7 +24,7 @@ class entity_replay {
       : store_(store),
         partition_(partition),
         kind_(kind),
-        is_filled_in_(filled.contains(id)),
+        filled_(filled),
         found_{.id = id},
         stored_(read_record()),
         record_(stored_ ? decode_entity_record(*stored_) : stored_entity_record{}),
@@ -58,7 +58,7 @@ class entity_replay {
     if (lacks_events() || (restored_ && restored_->snapshot() != found_.state))
       found_.stale_projections.emplace_back("snapshot");
     for (const auto& row : rebuilt_->index_rows())
-      if ((is_filled_in_ || !kind_.is_index_filled_in(row.index)) &&
+      if (filled_.has_rows(kind_, found_.id, row.index) &&
           store_.get(family::rows, keys::index_row_key(partition_, row.index, row.key)) !=
               row.value)
         found_.stale_projections.push_back(row.index);
@@ -77,7 +77,7 @@ class entity_replay {
   const state_store& store_;
   keys::partition_number partition_;
   const entity_kind& kind_;
-  bool is_filled_in_;
+  const filled_ranges& filled_;
   audited_entity found_;
   std::optional<std::string> stored_;
   stored_entity_record record_;

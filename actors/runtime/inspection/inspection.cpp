@@ -141,7 +141,7 @@ result<answer> inspect(const inspection_target& target, std::string_view bytes,
   if (auto& text = parts.shown.json; !text.empty())
     out.shown.text = is_json_object(text) || text[0] == '[' ? std::move(text) : to_json(text);
   if (wanted.events_max > 0) add_events(target, wanted, store, out);
-  return answer{.bytes = encode_in_format(out, wanted.format), .version = target.version};
+  return answer{.bytes = packed(out), .version = target.version};
 }
 
 }  // namespace resalehub

@@ -38,11 +38,9 @@ struct inspection_request {
   std::uint64_t as_of = 0;       ///< show the entity after this event; 0 shows the present
   /// If not empty, the response is the packed `slot_receivers` of these decisions instead.
   std::vector<decision_reference> effects_of = {};
-  /// The newest data format that the sender reads, for the encoding of `inspected`.
-  std::uint32_t format = oldest_data_format;
   std::vector<std::string> looked_up = {};  ///< packed people with their names, for the view
 };
-RESALEHUB_DESCRIBE(inspection_request, after, events_max, as_of, effects_of, format, looked_up)
+RESALEHUB_DESCRIBE(inspection_request, after, events_max, as_of, effects_of, looked_up)
 
 inline constexpr std::uint32_t inspected_events_max = 1000;
 /// Limit on the total size of the events in one inspection response.

@@ -52,8 +52,12 @@ std::size_t read_contribution(const state_store& store, const fill_scope& scope,
   found.version = restored.version;
   found.figures = entity->figures();
   for (auto& row : entity->index_rows())
-    if (kind.is_index_filled_in(row.index)) found.rows_put.push_back(std::move(row));
+    if (kind.format_of_index(row.index) == scope.positions.format)
+      found.rows_put.push_back(std::move(row));
   if (kind.add_ledger_figures != nullptr) add_posted_figures(store, scope.partition, kind, found);
+  std::erase_if(found.figures, [&](const counted_figure& one) {
+    return one.since_format != scope.positions.format;
+  });
   return restored.size.record_bytes + restored.size.event_bytes;
 }
 

@@ -9,8 +9,8 @@
 
 namespace resalehub {
 
-/// The figures of one version of an entity, and its rows in the indexes that are filled in.
-/// For a decision, it is the difference to the version before.
+/// The figures and index rows of one version of an entity that one data format has added. For a
+/// decision, it is the difference to the version before.
 struct entity_contribution {
   entity_id entity;
   std::uint64_t version = 0;

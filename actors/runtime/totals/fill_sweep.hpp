@@ -1,13 +1,13 @@
 #pragma once
-/// Fills in the totals, and the indexes with `is_filled_in`, for entities that an earlier version
-/// has stored (docs/internals/decisions/0032-totals-are-rows-of-partitions.md). Part of the entity
-/// host, on the partition's actor.
+/// Fills in the figures and indexes that declare a `since_format`, for entities that an earlier
+/// version has stored (docs/internals/decisions/0032-totals-are-rows-of-partitions.md). Part of the
+/// entity host, on the partition's actor.
 ///
-/// Invariant: an entity is in the totals and in those indexes exactly if it lies in the partition's
-/// `filled_ranges`. The changes of other entities are withheld. A step reads some stored entities
-/// in the background, and then writes in one log entry: their contributions, the withheld changes
-/// that the read has missed, and the longer range. It locks no entity. The ranges move with their
-/// slots, and grow only after the format gate has opened.
+/// Invariant: an entity is in the figures and indexes of a format exactly if it lies in the
+/// partition's `filled_ranges` of that format. The changes of other entities are withheld. A step
+/// reads some stored entities in the background, and then writes in one log entry: their
+/// contributions, the withheld changes that the read has missed, and the longer range. It locks no
+/// entity. The ranges move with their slots, and grow only after the gate to their format.
 
 #include <functional>
 
@@ -23,18 +23,19 @@ struct stored_fill {
 };
 /// Reads the state store, which may block.
 stored_fill read_stored_fill(const state_store& store, keys::partition_number partition,
-                             slot_range owned, const decltype(host_ports::kinds)& kinds);
+                             slot_range owned, const decltype(host_ports::kinds)& kinds,
+                             const std::vector<std::uint32_t>& formats);
 
 class fill_sweep {
  public:
   /// `undisturbed_slots` returns the slots of the partition; nothing during a transfer of the
   /// leadership, a split, a merge or an erasure.
-  fill_sweep(keys::partition_number partition, const host_ports& ports, std::size_t step_entities,
+  fill_sweep(keys::partition_number partition, const host_ports& ports, const host_limits& limits,
              background_reads& reads, decision_batches& batches, partition_totals& totals,
              std::function<std::optional<slot_range>()> undisturbed_slots)
       : partition_(partition),
         ports_(ports),
-        step_entities_(step_entities),
+        limits_(limits),
         reads_(reads),
         batches_(batches),
         totals_(totals),
@@ -52,7 +53,7 @@ class fill_sweep {
   void tick();
   /// Returns the time before which `tick` has nothing to do; nothing while the sweep runs.
   std::optional<instant> idle_until(slot_range owned) const;
-  /// Returns 0 only if the state store has everything.
+  /// Returns 0 only if the state store has the totals, and everything else whose gate is open.
   std::uint32_t count_unfilled(slot_range owned) const;
 
   // -- splits and merges --------------------------------------------------------------------------
@@ -63,18 +64,20 @@ class fill_sweep {
  private:
   struct withheld_change {
     std::uint64_t batch;
+    std::uint32_t format;
     entity_contribution change;
   };
 
-  bool may_fill() const { return has_office(ports_.entities->cluster_format()); }
-  bool has_gap(slot_range owned) const { return blank_.empty() && filled_.first_gap_in(owned); }
+  bool may_fill(std::uint32_t format) const { return ports_.entities->cluster_format() >= format; }
+  /// Returns the first gap of the oldest format that has one.
+  std::optional<position_range> next_gap(slot_range owned) const;
   void finish_step(const fill_step& step);
   void write(const entity_contribution& one);
   void write_ranges();
 
   keys::partition_number partition_;
   const host_ports& ports_;
-  std::size_t step_entities_;
+  const host_limits& limits_;
   background_reads& reads_;
   decision_batches& batches_;
   partition_totals& totals_;

@@ -22,7 +22,7 @@ std::uint32_t slot_at_position(std::string_view position) {
 void append_clipped(const std::vector<position_range>& ranges, const position_range& bounds,
                     std::vector<position_range>& out) {
   for (const auto& one : ranges) {
-    position_range part{std::max(one.from, bounds.from), std::min(one.to, bounds.to)};
+    position_range part{std::max(one.from, bounds.from), std::min(one.to, bounds.to), one.format};
     if (part.from < part.to) out.push_back(std::move(part));
   }
 }
@@ -33,29 +33,39 @@ std::string position_of_entity(const entity_id& id) {
   return keys::entity_record_key(0, id).substr(sizeof(keys::partition_number));
 }
 
-position_range positions_of_slots(slot_range slots) {
-  return {position_of_slot(slots.first), position_of_slot(slots.end)};
+position_range positions_of_slots(slot_range slots, std::uint32_t format) {
+  return {position_of_slot(slots.first), position_of_slot(slots.end), format};
 }
 
-bool filled_ranges::contains(const entity_id& id) const {
+bool filled_ranges::contains(const entity_id& id, std::uint32_t format) const {
   const auto position = position_of_entity(id);
-  return std::ranges::any_of(
-      ranges, [&](const position_range& one) { return one.from <= position && position < one.to; });
+  return std::ranges::any_of(ranges, [&](const position_range& one) {
+    return one.format == format && one.from <= position && position < one.to;
+  });
 }
 
-std::optional<position_range> filled_ranges::first_gap_in(slot_range slots) const {
-  auto gap = positions_of_slots(slots);
+bool filled_ranges::has_rows(const entity_kind& kind, const entity_id& id,
+                             std::string_view index) const {
+  const auto format = kind.format_of_index(index);
+  return format == 0 || contains(id, format);
+}
+
+std::optional<position_range> filled_ranges::first_gap_in(slot_range slots,
+                                                          std::uint32_t format) const {
+  auto gap = positions_of_slots(slots, format);
   for (const auto& one : ranges) {
+    if (one.format != format) continue;
     if (one.from <= gap.from) gap.from = std::max(gap.from, one.to);
     else gap.to = std::min(gap.to, one.from);
   }
   return gap.from < gap.to ? std::optional{gap} : std::nullopt;
 }
 
-std::uint32_t filled_ranges::count_unfilled(slot_range slots) const {
+std::uint32_t filled_ranges::count_unfilled(slot_range slots, std::uint32_t format) const {
   auto count = slots.empty() ? 0 : slots.size();
   const auto inside = within(slots);
   for (const auto& one : inside.ranges) {
+    if (one.format != format) continue;
     const auto first = slot_at_position(one.from) + (one.from.size() > sizeof(slot_number) ? 1 : 0);
     count -= std::max(first, slot_at_position(one.to)) - first;
   }
@@ -71,8 +81,8 @@ filled_ranges filled_ranges::within(slot_range slots) const {
 void filled_ranges::add(position_range more) {
   if (more.from >= more.to) return;
   std::erase_if(ranges, [&](const position_range& one) {
-    if (one.to < more.from || more.to < one.from) return false;
-    more = {std::min(one.from, more.from), std::max(one.to, more.to)};
+    if (one.format != more.format || one.to < more.from || more.to < one.from) return false;
+    more = {std::min(one.from, more.from), std::max(one.to, more.to), more.format};
     return true;
   });
   const auto next = std::ranges::upper_bound(ranges, more.from, {}, &position_range::from);

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/entity/entity_kind.hpp"
 #include "actors/runtime/partition_map.hpp"
 #include "storage/state_store.hpp"
 
@@ -15,20 +16,25 @@ namespace resalehub {
 struct position_range {
   std::string from;
   std::string to;  ///< the first position after the range
+  /// The range concerns the figures and indexes that this data format has added.
+  std::uint32_t format = first_figures_format;
 };
-RESALEHUB_DESCRIBE(position_range, from, to)
+RESALEHUB_DESCRIBE(position_range, from, to, format)
 
 std::string position_of_entity(const entity_id& id);
-position_range positions_of_slots(slot_range slots);
+position_range positions_of_slots(slot_range slots, std::uint32_t format = first_figures_format);
 
 struct filled_ranges {
-  std::vector<position_range> ranges = {};  ///< sorted; they are not empty and do not touch
+  /// Sorted and not empty. Those of one format do not touch.
+  std::vector<position_range> ranges = {};
 
-  bool contains(const entity_id& id) const;
+  bool contains(const entity_id& id, std::uint32_t format) const;
+  /// Returns true if the entity's rows in this index are stored.
+  bool has_rows(const entity_kind& kind, const entity_id& id, std::string_view index) const;
   /// Returns the first part of `slots` that is not filled in.
-  std::optional<position_range> first_gap_in(slot_range slots) const;
+  std::optional<position_range> first_gap_in(slot_range slots, std::uint32_t format) const;
   /// Counts the slots that are not filled in as a whole.
-  std::uint32_t count_unfilled(slot_range slots) const;
+  std::uint32_t count_unfilled(slot_range slots, std::uint32_t format) const;
   filled_ranges within(slot_range slots) const;
 
   void add(position_range more);

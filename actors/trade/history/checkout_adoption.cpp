@@ -45,7 +45,6 @@ result<decision<event>> handle(const state& s, const adopt& c, const context& ct
   if (s.phase != phase::absent) return d;
   const checkout_id id{ctx.self};
   const auto& contents = c.past.purchase;
-  TRY_VOID(require_format(ctx.format, 7));
   TRY_VOID(check_past_checkout(id, c.past));
   if (c.past.status == phase::open)
     d.events.emplace_back(

@@ -82,7 +82,6 @@ refusal handle(draft& d, const adopt& c) {
   if (d.s.phase != phase::absent) return {};
   const order_id id{d.ctx.self};
   const auto& sold = c.past.details;
-  TRY_VOID(require_format(d.ctx.format, 7));
   TRY_VOID(check_past_order(id, c.past));
   d.add(adopted{.id = id, .past = c.past, .first_version = c.first_version});
   auto to_seller = send_to<std::variant<earning::list_past_sale>>(

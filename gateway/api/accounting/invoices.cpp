@@ -12,21 +12,11 @@ using accounting::invoice;
 
 constexpr std::uint32_t invoice_part_rows = 200;
 
-/// A node of the previous version does not know the entities.
-bool knows_invoices(const request_context& context) {
-  return has_invoices(context.services().ports.entities.cluster_format());
-}
-
 handler_result get_invoices_of_person(request_context& context) {
   auto named = context.path_parameters.empty() ? result<user_id>{context.user()}
                                                : context.path_id<user_id>();
   CO_TRY(customer, std::move(named));
-  invoice_series::view shown;
-  if (knows_invoices(context)) {
-    CO_TRY(stored,
-           co_await context.call(invoice_series::derive_id(customer), invoice_series::read{}));
-    shown = std::move(stored);
-  }
+  CO_TRY(shown, co_await context.call(invoice_series::derive_id(customer), invoice_series::read{}));
   // Documents outlive an account, so only an empty list asks whether the account exists.
   if (context.row.is_for_staff() && shown.data.empty())
     CO_TRY_VOID(co_await context.call(customer, user::read_as_staff{}));
@@ -34,14 +24,12 @@ handler_result get_invoices_of_person(request_context& context) {
 }
 
 handler_result get_invoiced_months(request_context& context) {
-  if (!knows_invoices(context)) co_return json_response(200, billing::view{});
   const billing::read read;
   co_return co_await context.relay(billing::derive_id(context.parts()), read);
 }
 
 handler_result add_invoiced_months(request_context& context,
                                    const billing::add_earlier_months& body) {
-  CO_TRY_VOID(require_format(context.services().ports.entities.cluster_format(), data_format));
   co_return co_await context.relay(billing::derive_id(context.parts()), body);
 }
 

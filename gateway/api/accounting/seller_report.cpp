@@ -21,12 +21,6 @@ std::int64_t report_year_of(const request_context& context) {
       yearly_sales::year_of(context.services().now()));
 }
 
-std::optional<problem> require_tax_records(const request_context& context) {
-  const auto format = context.services().ports.entities.cluster_format();
-  if (has_tax_records(format)) return std::nullopt;
-  return require_format(format, data_format);
-}
-
 // -- a seller's part ------------------------------------------------------------------------------
 
 struct own_tax_record {
@@ -36,7 +30,6 @@ struct own_tax_record {
 RESALEHUB_DESCRIBE(own_tax_record, record, figures)
 
 handler_result read_own_tax_record(request_context& context) {
-  CO_TRY_VOID(require_tax_records(context));
   auto of_record = context.request_to(tax_record::derive_id(context.user()), tax_record::read{});
   auto of_sales = context.request_to(balance::derive_id(context.user()), balance::read_sales{});
   auto both = co_await context.call_both(std::move(of_record), std::move(of_sales));
@@ -47,7 +40,6 @@ handler_result read_own_tax_record(request_context& context) {
 }
 
 handler_result provide_tax_data(request_context& context, const tax_record::tax_identity& body) {
-  CO_TRY_VOID(require_tax_records(context));
   if (!context.services().settings()->duties().seller_report.on)
     co_return problem{code::invalid_transition, "This market collects no tax data."};
   const tax_record::provide command{body};
@@ -56,7 +48,6 @@ handler_result provide_tax_data(request_context& context, const tax_record::tax_
 }
 
 handler_result export_own_part(request_context& context) {
-  CO_TRY_VOID(require_tax_records(context));
   auto file = seller_report::report_file(report_year_of(context), context.user());
   co_return co_await respond_with_download(context, std::move(file));
 }
@@ -70,7 +61,6 @@ struct seller_report_status {
 RESALEHUB_DESCRIBE(seller_report_status, is_on, is_counting)
 
 task<result<seller_report_status>> find_report_status(const request_context& context) {
-  CO_TRY_VOID(require_tax_records(context));
   CO_TRY(shown,
          co_await context.call(seller_report::derive_id(context.parts()), seller_report::read{}));
   co_return seller_report_status{.is_on = context.services().settings()->duties().seller_report.on,
@@ -91,7 +81,6 @@ struct listed_seller {
 RESALEHUB_DESCRIBE(listed_seller, seller, is_reported, record, figures)
 
 handler_result list_report_sellers(request_context& context) {
-  CO_TRY_VOID(require_tax_records(context));
   const auto year = report_year_of(context);
   list_query listed{.index = tax_record::sellers_index(year)};
   if (const auto only = context.query_parameters.text_value("only"))

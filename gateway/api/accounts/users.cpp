@@ -65,8 +65,6 @@ handler_result change_password(request_context& context, const user::password_bo
 
 /// A declaration cannot wait for a moderator, so only a rule that blocks applies to the name.
 handler_result declare_seller_kind(request_context& context, const user::declaration_body& body) {
-  const auto format = context.services().ports.entities.cluster_format();
-  if (!has_seller_kinds(format)) co_return *require_format(format, data_format);
   if (body.business) {
     const auto& name = body.business->address.name.value;
     CO_TRY(screened, co_await screen_text(context, moderation::content_kind::profile, name));

@@ -95,9 +95,6 @@ std::optional<problem> check_field_parameters(const request_context& context,
                                               const search::criteria& criteria) {
   if (!criteria.fields) return std::nullopt;
   const auto& services = context.services();
-  if (!has_market_settings(services.ports.entities.cluster_format()))
-    return parameter_problem(field_parameter.name,
-                             "Field filters work once the upgrade of all nodes is finished.");
   auto error = search::check_field_filters(criteria, *services.settings());
   if (!error) return std::nullopt;
   return parameter_problem(field_parameter.name, std::move(error->sentence));

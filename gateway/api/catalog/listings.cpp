@@ -23,13 +23,6 @@ RESALEHUB_DESCRIBE(category_list, data, currency)
 
 namespace {
 
-std::optional<problem> check_during_upgrade(const request_context& context,
-                                            const listing::details& wanted) {
-  const auto& services = context.services();
-  return listing::check_for_older_nodes(wanted, *services.settings(),
-                                        services.ports.entities.cluster_format());
-}
-
 task<std::optional<problem>> check_listing_images(const request_context& context,
                                                   const listing::details& of) {
   auto images = of.images.value_or(picture::id_list{});
@@ -38,7 +31,6 @@ task<std::optional<problem>> check_listing_images(const request_context& context
 }
 
 handler_result create_listing(request_context& context, const listing::create_body& body) {
-  CO_TRY_VOID(check_during_upgrade(context, body.details));
   CO_TRY_VOID(co_await check_listing_images(context, body.details));
   CO_TRY(seller, co_await context.call(context.user(), user::read_seller_status{}));
   const listing_id id{context.user().slot, context.ulid_from_idempotency_key("listing")};
@@ -48,7 +40,6 @@ handler_result create_listing(request_context& context, const listing::create_bo
 }
 
 handler_result edit_listing(request_context& context, const listing::edit_body& body) {
-  CO_TRY_VOID(check_during_upgrade(context, body.values));
   CO_TRY_VOID(co_await check_listing_images(context, body.values));
   const auto text = listing::moderated_text(body.values);
   CO_TRY(screened, co_await screen_text(context, moderation::content_kind::listing, text));
@@ -71,17 +62,13 @@ handler_result publish_listing(request_context& context) {
   co_return co_await context.relay_to_path(publish);
 }
 
-/// A node of data format 6 could not read the command.
-template <class Command>
-handler_result relay_ad_command(request_context& context, Command command) {
-  CO_TRY_VOID(require_format(context.services().ports.entities.cluster_format(), 7));
+handler_result mark_ad(request_context& context, const listing::mark_body& body) {
+  const listing::mark command{body};
   co_return co_await context.relay_to_path(command);
 }
-handler_result mark_ad(request_context& context, const listing::mark_body& body) {
-  return relay_ad_command(context, listing::mark{body});
-}
 handler_result renew_ad(request_context& context) {
-  return relay_ad_command(context, listing::renew{});
+  const listing::renew command;
+  co_return co_await context.relay_to_path(command);
 }
 
 handler_result read_delivery_ways(request_context& context) {

@@ -17,8 +17,6 @@ RESALEHUB_DESCRIBE(added_market_picture, hash)
 
 handler_result add_market_picture(request_context& context) {
   auto& shared = context.services();
-  if (const auto format = shared.ports.entities.cluster_format(); !has_market_settings(format))
-    co_return *require_format(format, data_format);
   const std::string_view bytes = context.request.body;
   if (bytes.size() > market::picture_bytes_max)
     co_return problem{code::payload_too_large, "A picture of the market has at most 512 kB."}.with(

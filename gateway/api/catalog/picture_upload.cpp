@@ -33,10 +33,7 @@ picture::announce make_picture_announcement(const gateway_services& shared, pict
 
 task<result<decoded_picture>> decode_upload(gateway_services& shared, std::string_view bytes,
                                             const picture::source* announced) {
-  const picture_to_decode job{
-      .bytes = bytes,
-      .announced = announced,
-      .with_webp_copies = has_webp_pictures(shared.ports.entities.cluster_format())};
+  const picture_to_decode job{.bytes = bytes, .announced = announced, .with_webp_copies = true};
   co_return co_await shared.pictures->decode(job);
 }
 

@@ -16,7 +16,6 @@ struct search_position {
   std::vector<std::uint8_t> weights = {};
 };
 
-/// A gateway of format 6 reads and writes only the first two parts.
 std::string write_search_position(const search_position& at) {
   auto text = static_cast<char>(at.mode) + at.after;
   if (at.best == at.mode && at.weights.empty()) return text;
@@ -53,9 +52,6 @@ task<result<widened_results>> run_widening_search(request_context& context, sear
                                                   std::optional<std::string> position,
                                                   match_kind widest) {
   CO_TRY(start, position ? read_search_position(*position) : search_position{});
-  // A node of format 6 lacks the partial mode, and repeats the exact hits in the approximate one.
-  const bool can_append = has_partial_matches(context.services().ports.entities.cluster_format());
-  if (!can_append) widest = std::min(widest, match_kind::approximate);
   if (!wanted.criteria.q) widest = match_kind::exact;
   const std::size_t limit = wanted.limit;
   const bool with_counts = wanted.with_counts;
@@ -86,7 +82,7 @@ task<result<widened_results>> run_widening_search(request_context& context, sear
     }
     std::ranges::move(found.hits, std::back_inserter(all.found.hits));
     if (found.has_more) all.next_position = write_search_position(last);
-    if (found.has_more || mode >= widest || (all.best && !can_append)) break;
+    if (found.has_more || mode >= widest) break;
     if (mode != match_kind::approximate) continue;
     weights = search::weights_of(found);
     if (weights.size() < 2) break;  // one word has no part

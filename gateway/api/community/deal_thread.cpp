@@ -33,18 +33,6 @@ result<std::vector<View>> visible_views(std::vector<result<View>> replies) {
   return views;
 }
 
-task<result<room::deals_response>> read_linked_deals(const request_context& context, room_id id) {
-  if (has_deal_threads(context.services().ports.entities.cluster_format()))
-    co_return co_await context.call(id, room::read_deals{});
-  CO_TRY(shown, co_await context.call(id, room::read{}));
-  const room::deals_response unlinked{.subject = {.listing = shown.context.listing_id,
-                                                  .order = shown.context.order_id,
-                                                  .buyer = shown.participants.at(0),
-                                                  .seller = shown.participants.at(1)},
-                                      .opened_at = shown.updated_at};
-  co_return unlinked;
-}
-
 /// An order does not report to a room, so that a purchase without a conversation costs no message.
 /// So the orders are searched where they most likely are: among the buyer's latest ones, and among
 /// the first ones since the room was opened.
@@ -101,7 +89,7 @@ bool is_less_used(const room::view& one, const room::view& other) {
 
 handler_result read_room_deal(request_context& context) {
   CO_TRY(id, context.path_id<room_id>());
-  CO_TRY(linked, co_await read_linked_deals(context, id));
+  CO_TRY(linked, co_await context.call(id, room::read_deals{}));
   room_deal deal{.offer_ids = linked.deals.offers};
   if (linked.subject.order) {
     deal.order_ids.push_back(*linked.subject.order);
@@ -125,20 +113,13 @@ handler_result open_order_conversation(request_context& context) {
                        .buyer = sold.buyer_id,
                        .seller = sold.seller_id,
                        .order = id};
-  const bool can_link = has_deal_threads(context.services().ports.entities.cluster_format());
   if (rooms.empty()) {
     const auto partner = context.user() == sold.buyer_id ? sold.seller_id : sold.buyer_id;
     CO_TRY_VOID(co_await check_not_blocked(context, partner));
   } else {
     const auto chosen = *std::ranges::max_element(rooms, is_less_used);
-    if (!can_link || !chosen.context.listing_id) co_return json_response(200, chosen);
+    if (!chosen.context.listing_id) co_return json_response(200, chosen);
     link.listing = *chosen.context.listing_id;
-  }
-  if (!can_link) {
-    const room::open of_order{{.order = id, .buyer = sold.buyer_id, .seller = sold.seller_id}};
-    const auto of_order_id = room::derive_id(sold.buyer_id, id, context.parts());
-    CO_TRY(opened, co_await context.call(of_order_id, of_order));
-    co_return json_response(200, std::move(opened));
   }
   const auto shared = room::derive_id(sold.buyer_id, link.listing, context.parts());
   auto request = context.gateway_request_to(shared, link);

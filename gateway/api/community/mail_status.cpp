@@ -27,8 +27,7 @@ handler_result get_mail_status(request_context& context) {
 }
 
 handler_result reset_mail_status(request_context& context) {
-  if (has_mail_feedback(context.services().ports.entities.cluster_format()))
-    CO_TRY_VOID(co_await context.call(messaging::inbox_of(context.user()), inbox::resume_emails{}));
+  CO_TRY_VOID(co_await context.call(messaging::inbox_of(context.user()), inbox::resume_emails{}));
   co_return no_content();
 }
 
@@ -44,7 +43,6 @@ task<result<user_id>> set_status_of_address(const request_context& context,
 
 /// An unknown address is no error: codes also go to addresses without an account, and may bounce.
 handler_result put_mail_feedback(request_context& context, const mail_feedback_body& body) {
-  CO_TRY_VOID(require_format(context.services().ports.entities.cluster_format(), 7));
   CO_TRY(email, email_claim::normalize_email(body.email.value));
   const inbox::set_mail_status command{.email = email, .status = body.status};
   const auto owner = co_await set_status_of_address(context, command);

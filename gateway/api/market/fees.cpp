@@ -103,7 +103,6 @@ task<result<done>> add_orders_to_preview(const request_context& context,
 
 handler_result preview_fees(request_context& context, const fee_preview_body& body) {
   const auto& services = context.services();
-  CO_TRY_VOID(require_format(services.ports.entities.cluster_format(), 7));
   CO_TRY_VOID(check_previewed_rules(services.settings()->document(), body.fees));
   const auto of_orders = order_id::kind.text() + '_';
   const list_query transactions{.index = std::string{ledger::transactions_index},

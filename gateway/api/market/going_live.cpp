@@ -37,8 +37,6 @@ handler_result become_first_owner(request_context& context, const first_owner_bo
   if (!read_signed_value<setup_link>(shared.keys, body.token.value, shared.now()))
     co_return problem{code::forbidden,
                       "This link is wrong or has expired. A node prints a new one when it starts."};
-  if (const auto format = shared.ports.entities.cluster_format(); !has_market_settings(format))
-    co_return *require_format(format, data_format);
   scan any_staff{.index = std::string{user::staff_index}, .limit = 1};
   CO_TRY(staff, co_await context.read_rows(std::move(any_staff)));
   if (!staff.empty()) co_return problem{code::gone, "This market has an owner already."};

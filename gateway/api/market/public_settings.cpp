@@ -34,8 +34,6 @@ handler_result read_market(request_context& context) {
 handler_result read_storefront(request_context& context) {
   CO_TRY(settings, loaded_settings(context));
   auto shown = market::storefront_of(*settings);
-  if (!has_delivery_table(context.services().ports.entities.cluster_format()))
-    shown.delivery.reset();
   co_return json_response(200, std::move(shown));
 }
 

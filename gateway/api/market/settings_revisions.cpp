@@ -77,8 +77,6 @@ handler_result save_settings(request_context& context, const market::market_sett
                              std::optional<std::uint64_t> restored) {
   auto& ports = context.services().ports;
   const bool is_operator = context.row.served_on == listener::admin;
-  if (!has_market_settings(ports.entities.cluster_format()))
-    co_return *require_format(ports.entities.cluster_format(), data_format);
   if (!is_operator && !context.request.field("if-match"))
     co_return problem{code::version_required, "Send the ETag of GET /v1/market as If-Match."};
   if (auto refusal = check_whole_document(document)) co_return *std::move(refusal);

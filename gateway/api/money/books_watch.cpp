@@ -59,9 +59,6 @@ void show_books_in_metrics(const gateway_services& shared, const books::view& sh
 
 task<result<books::view>> compare_books(loop_state& loop, books::start start) {
   const auto& shared = loop.shared;
-  // A node of the previous version does not know the entity.
-  if (const auto format = shared.ports.entities.cluster_format(); !has_provider_books(format))
-    co_return *require_format(format, data_format);
   CO_TRY_VOID(co_await call_books(loop, start));
   const auto end = shared.ports.clock.steady_now() + statement_wait_max;
   boost::asio::steady_timer timer{loop.executor};
@@ -96,7 +93,6 @@ task<void> watch_books(loop_state& loop) {
   co_await count_rows_needing_operator(loop, payment::attention_index, shared.books->payments);
   co_await count_rows_needing_operator(loop, payout::stuck_index, shared.books->payouts);
   co_await count_rows_needing_operator(loop, shipment::stuck_index, shared.books->shipments);
-  if (!has_provider_books(shared.ports.entities.cluster_format())) co_return;
   const books::start if_due{.interval_ms = *shared.options.set->payments_comparison_interval_ms};
   const auto compared = co_await compare_books(loop, if_due);
   if (compared) co_return;

@@ -79,15 +79,7 @@ handler_result start_onboarding(request_context& context, const onboarding_body&
   co_return co_await context.relay(payout_account::derive_id(context.user()), command);
 }
 
-/// A node of the previous version does not know the newer commands.
-std::optional<problem> require_timed_payouts(const request_context& context) {
-  const auto format = context.services().ports.entities.cluster_format();
-  if (has_timed_payouts(format)) return std::nullopt;
-  return require_format(format, data_format);
-}
-
 handler_result refresh_payout_account(request_context& context) {
-  CO_TRY_VOID(require_timed_payouts(context));
   const payout_account::read_again command;
   co_return co_await context.relay(payout_account::derive_id(context.user()), command);
 }
@@ -103,8 +95,7 @@ RESALEHUB_DESCRIBE(payout_terms, countries, needs_verified_email, holds_until_co
 
 handler_result read_payout_terms(request_context& context) {
   const auto& options = context.services().options;
-  const auto holds =
-      options.order_terms.in_format(context.services().ports.entities.cluster_format());
+  const auto& holds = options.order_terms;
   payout_terms shown{.countries = *options.set->payouts_countries,
                      .needs_verified_email = options.needs_verified_sellers,
                      .holds_until_completed = holds.holds_until_completed,
@@ -140,7 +131,6 @@ struct write_off_body {
 RESALEHUB_DESCRIBE(write_off_body, seller_id, amount)
 
 handler_result write_off_debt(request_context& context, const write_off_body& body) {
-  CO_TRY_VOID(require_timed_payouts(context));
   CO_TRY(seller, parse_id<user_id>(body.seller_id));
   const balance::write_off command{body.amount.value};
   co_return co_await context.relay(balance::derive_id(seller), command);

@@ -11,9 +11,6 @@ struct comparison_body {
 RESALEHUB_DESCRIBE(comparison_body, from_start)
 
 handler_result get_books(request_context& context) {
-  // A node of the previous version does not know the entity.
-  if (!has_provider_books(context.services().ports.entities.cluster_format()))
-    co_return json_response(200, books::view{});
   const books::read read;
   co_return co_await context.relay(books::derive_id(context.parts()), read);
 }
@@ -25,7 +22,6 @@ handler_result compare_books_now(request_context& context, const comparison_body
 }
 
 handler_result correct_books(request_context& context, const books::correct& body) {
-  CO_TRY_VOID(require_format(context.services().ports.entities.cluster_format(), data_format));
   co_return co_await context.relay(books::derive_id(context.parts()), body);
 }
 

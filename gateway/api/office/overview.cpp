@@ -92,7 +92,7 @@ struct fill_progress {
 RESALEHUB_DESCRIBE(fill_progress, is_complete, percent, awaits_upgrade)
 
 task<result<fill_progress>> read_fill_progress(const request_context& context) {
-  if (!has_office(context.services().ports.entities.cluster_format()))
+  if (context.services().ports.entities.cluster_format() < first_figures_format)
     co_return fill_progress{.is_complete = false, .percent = 0, .awaits_upgrade = true};
   const scan state{.index = std::string{unfilled_slots_index}};
   auto scans = scans_of_all_partitions(context, state);

@@ -68,7 +68,7 @@ handler_result start_backup(request_context& context, const backup_start_body& b
   started_backup started{
       .backup = static_cast<std::int64_t>(backup),
       .moment = moment,
-      .format = services.ports.entities.cluster_format(),
+      .format = std::max(services.ports.entities.cluster_format(), oldest_written_format),
       .partitions = services.ports.partitions.initial_count(),
       .cluster_secret = {services.keys.cluster.begin(), services.keys.cluster.end()},
       .map = *map,
@@ -108,8 +108,6 @@ handler_result read_backup(request_context& context, const backup_read_body& bod
 
 handler_result change_backup_lease(request_context& context, const backup_lease_body& body) {
   const auto& ports = context.services().ports;
-  if (!has_incremental_backups(ports.entities.cluster_format()))
-    co_return json_response(200, empty_body{});
   std::vector<request_envelope> requests;
   for (std::size_t i = 0; body.backup && i < ports.partitions.count(); ++i) {
     const auto backup = static_cast<std::uint64_t>(body.backup->value);

@@ -291,7 +291,6 @@ handler_result split_or_merge_partition(request_context& context, const split_bo
   CO_TRY(cluster, co_await read_cluster(context));
   const auto named = parse_partition(cluster, context.path_parameters.at(0));
   if (!named) co_return unknown_partition_problem();
-  CO_TRY_VOID(require_format(cluster.record.format, 6));
   const auto partition = static_cast<keys::partition_number>(*named);
   controller::command command = controller::merge{partition};
   if (context.row.at.pattern.ends_with("split")) {
@@ -336,8 +335,6 @@ handler_result read_resizing(request_context& context) {
 }
 
 handler_result switch_resizing(request_context& context) {
-  // A controller of the previous version could not even decode the command.
-  CO_TRY_VOID(require_format(context.services().ports.entities.cluster_format(), 7));
   const controller::set_resizing command{.automatic = context.row.at.pattern.ends_with("/on")};
   auto request = context.make_request(controller_id(), request_mode::command,
                                       packed_as<controller::command>(command));
@@ -368,7 +365,7 @@ handler_result read_entity_location(request_context& context) {
 handler_result inspect_entity(request_context& context) {
   const auto id = entity_id_from_text(context.path_parameters.at(0));
   if (!id) co_return invalid_entity_id_problem();
-  inspection_request wanted{.format = data_format};
+  inspection_request wanted;
   if (context.query_parameters.integer_value("history") == 1)
     wanted.events_max = inspected_events_max;
   wanted.after =

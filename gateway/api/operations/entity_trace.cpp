@@ -50,7 +50,7 @@ class trace_reader {
 
   /// Of the subject it reads one page only, which limits the size of the trace.
   task<std::optional<problem>> read_history(entity_id id) {
-    inspection_request wanted{.events_max = inspected_events_max, .format = data_format};
+    inspection_request wanted{.events_max = inspected_events_max};
     do {
       CO_TRY(response, co_await inspect_entity(id, wanted));
       const auto page = decode_any_format<inspected>(response.bytes);

@@ -83,7 +83,6 @@ void count_missed_search(const gateway_services& shared, std::string words) {
 
 static task<void> store_tally_of_first_loop(loop_state& loop) {
   const auto& shared = loop.shared;
-  if (!has_search_aids(shared.ports.entities.cluster_format())) co_return;
   const auto tally = shared.missed_searches->take_changed_tally();
   if (!tally) co_return;
   const auto id = missed_searches::derive_id(shared.ports.entities.parts());

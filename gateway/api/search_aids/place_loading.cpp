@@ -58,8 +58,6 @@ task<result<done>> load_country(const request_context& context,
 
 task<result<loaded_places>> load_places(const request_context& context, std::string_view file) {
   const auto& shared = context.services();
-  if (const auto format = shared.ports.entities.cluster_format(); !has_search_aids(format))
-    co_return *require_format(format, data_format);
   std::optional<result<indexed_places>> outcome;
   const auto read = [&] { outcome.emplace(index_places_file(file)); };
   co_await shared.verify_thread->run(read);

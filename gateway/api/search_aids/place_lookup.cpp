@@ -51,7 +51,6 @@ task<result<gazetteer::country_list>> read_loaded_countries(loop_state& loop,
                                                             steady_instant deadline,
                                                             data_age* age) {
   const auto& entities = loop.shared.ports.entities;
-  if (!has_search_aids(entities.cluster_format())) co_return gazetteer::country_list{};
   const gazetteer::read_countries query;
   std::vector<request_envelope> queries;
   queries.push_back(

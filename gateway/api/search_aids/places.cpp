@@ -106,8 +106,6 @@ handler_result load_places_file(request_context& context) {
 }
 
 handler_result remove_place_country(request_context& context) {
-  if (!has_search_aids(context.services().ports.entities.cluster_format()))
-    co_return no_resource_problem();
   const gazetteer::remove_country command{context.path_parameters.at(0)};
   co_return co_await context.relay(gazetteer::derive_id(context.parts()), command);
 }

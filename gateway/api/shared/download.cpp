@@ -58,8 +58,6 @@ class download_stream final : public body_stream {
 
 handler_result respond_with_download(const request_context& context, download file) {
   if (context.row.is_for_staff()) {
-    const auto format = context.services().ports.entities.cluster_format();
-    if (!has_office(format)) co_return *require_format(format, data_format);
     // A command without events is committed, and so audited, only if it stores its response.
     auto note = context.request_to(context.user(), user::note_export{});
     note.mode = request_mode::keyed;

@@ -46,7 +46,7 @@ handler_result receive_carrier_event(request_context& context) {
     co_return problem{code::not_found, "This provider of labels is not configured."};
   CO_TRY(event, reader.read(context.request.field(reader.signature_header).value_or(""),
                             context.request.body, context.services().now()));
-  if (event.entity && has_labels(context.services().ports.entities.cluster_format())) {
+  if (event.entity) {
     const auto id = psp::inbox_id_of(reader.provider, event, context.parts());
     auto request = context.gateway_request_to<psp::webhook, provider_event::protocol>(id, event);
     CO_TRY_VOID(co_await context.call(std::move(request)));

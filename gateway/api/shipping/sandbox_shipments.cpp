@@ -13,8 +13,6 @@ handler_result list_sandbox_parcels(request_context& context) {
 template <class Command>
 handler_result send_to_sandbox_parcel(request_context& context, const Command& command) {
   CO_TRY(id, context.path_id<shipment_id>());
-  if (!has_labels(context.services().ports.entities.cluster_format()))
-    co_return no_resource_problem();
   co_return co_await context.relay(
       context.gateway_request_to(sandbox_carrier::derive_id(id), command));
 }

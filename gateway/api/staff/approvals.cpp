@@ -10,23 +10,14 @@ struct approval_rules {
 };
 RESALEHUB_DESCRIBE(approval_rules, may_act_alone)
 
-/// A node of an older version would ignore the newer fields of the commands.
-std::optional<problem> require_newer_approvals(const request_context& context) {
-  if (const auto format = context.services().ports.entities.cluster_format(); !has_office(format))
-    return require_format(format, data_format);
-  return std::nullopt;
-}
-
 template <bool IsAlone>
 handler_result request_approval(request_context& context, const approval::details& body) {
-  if (IsAlone || body.note || body.final) CO_TRY_VOID(require_newer_approvals(context));
   const approval::submit command{.details = body, .by = context.user(), .is_alone = IsAlone};
   const approval_id id{context.user().slot, context.ulid_from_idempotency_key("approval")};
   co_return co_await context.relay(id, command);
 }
 
 handler_result approve_alone(request_context& context) {
-  CO_TRY_VOID(require_newer_approvals(context));
   const approval::approve command{.by = context.user(), .is_alone = true};
   co_return co_await context.relay_to_path(command);
 }

@@ -140,7 +140,6 @@ handler_result claim_case(request_context& context) {
 
 /// A moderator reads a chat only where a member has reported it.
 handler_result take_up_content(request_context& context, const case_target_body& body) {
-  CO_TRY_VOID(require_format(context.services().ports.entities.cluster_format(), 7));
   const auto target = entity_id_from_text(body.target_id.value);
   if (!target || room_id::has_same_kind(*target)) co_return entity_not_found();
   const auto id = moderation::case_of(*target, number_of_item(body.item));

@@ -33,7 +33,6 @@ ulid ulid_of_visitor_request(const request_context& context) {
 
 task<result<std::optional<visitor_mail::contact>>> admit_visitor(const request_context& context,
                                                                  const visitor_address& address) {
-  CO_TRY_VOID(require_format(context.services().ports.entities.cluster_format(), 7));
   std::optional<visitor_mail::contact> contact;
   if (address.email) {
     CO_TRY(email, email_claim::normalize_email(address.email->value));

@@ -6,20 +6,13 @@
 namespace resalehub {
 namespace {
 
-/// A node of an older format does not know this kind of entity.
-bool cluster_has_bundles(const request_context& context) {
-  return has_bundles(context.services().ports.entities.cluster_format());
-}
-
 handler_result read_bundle_discounts(request_context& context) {
   CO_TRY(seller, context.path_id<user_id>());
-  if (!cluster_has_bundles(context)) co_return json_response(200, bundle_discount::tier_list{});
   co_return co_await context.relay(bundle_discount::derive_id(seller), bundle_discount::read{});
 }
 
 handler_result replace_bundle_discounts(request_context& context,
                                         const bundle_discount::tier_list& body) {
-  if (!cluster_has_bundles(context)) co_return *require_format(oldest_data_format, data_format);
   CO_TRY_VOID(co_await check_seller(context));
   const bundle_discount::replace command{body};
   co_return co_await context.relay(bundle_discount::derive_id(context.user()), command);
@@ -33,7 +26,7 @@ task<result<bundle_discount::by_seller>> fetch_bundle_discounts(const request_co
   std::vector<bundle_discount::bundle_discount_id> ids;
   for (const auto& [seller, count] : pieces)
     if (count > 1 && !seller.is_none()) ids.push_back(bundle_discount::derive_id(seller));
-  if (ids.empty() || !cluster_has_bundles(context)) co_return found;
+  if (ids.empty()) co_return found;
   auto lists = co_await context.call_each(ids, bundle_discount::read{});
   for (std::size_t i = 0; i < ids.size(); ++i) {
     if (!lists[i]) co_return std::move(lists[i]).problem();

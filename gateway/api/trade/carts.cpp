@@ -42,9 +42,8 @@ handler_result read_priced_cart(request_context& context, cart_id id) {
   const auto pieces = count_pieces(contents.reply.lines);
   CO_TRY(discounts, co_await fetch_bundle_discounts(context, pieces));
   const auto settings = context.services().settings();
-  const auto format = context.services().ports.entities.cluster_format();
-  auto shown = cart::view_at_current_prices(std::move(contents.reply), quotes,
-                                            settings_for_sales(settings, format), discounts);
+  auto shown =
+      cart::view_at_current_prices(std::move(contents.reply), quotes, settings.get(), discounts);
   co_return to_http_response(contents, to_document(std::move(shown)));
 }
 

@@ -49,11 +49,6 @@ task<result<checkout::start>> make_command_from_listing(const request_context& c
 
 task<result<checkout::start>> make_command_from_offer(const request_context& context, offer_id id) {
   checkout::start out{.offer = id};
-  if (!has_bundles(context.services().ports.entities.cluster_format())) {
-    CO_TRY(quote, co_await context.call(id, offer::read_quote{}));
-    out.lines.push_back({.listing = quote, .quantity = quote.available});
-    co_return out;
-  }
   CO_TRY(agreed, co_await context.call(id, offer::read_items{}));
   for (const auto& one : agreed.items)
     out.lines.push_back(
@@ -96,14 +91,10 @@ std::optional<checkout::completion> completion_of(const request_context& context
 /// Returns the command without its `completion`.
 task<result<checkout::start>> make_start_command(const request_context& context,
                                                  const checkout::start_body& body) {
-  const auto format = context.services().ports.entities.cluster_format();
-  const bool has_delivery = body.address || body.shipments;
-  if ((has_delivery || body.complete) && !has_purchase_at_once(format))
-    co_return *require_format(format, data_format);
   if (body.complete && body.complete->payment_method)
     CO_TRY_VOID(co_await check_recent_declines(context));
   CO_TRY(start, co_await make_command_from_source(context, body));
-  start.terms = context.services().options.order_terms.in_format(format);
+  start.terms = context.services().options.order_terms;
   CO_TRY_VOID(co_await add_seller_terms(context, start.lines, body.seller_kind));
   start.sells_labels = market_sells_labels(context);
   if (!start.offer) {
@@ -112,7 +103,8 @@ task<result<checkout::start>> make_start_command(const request_context& context,
     CO_TRY(discounts, co_await fetch_bundle_discounts(context, pieces));
     start.discounts = std::move(discounts);
   }
-  if (has_delivery) start.delivery = {.address = body.address, .shipments = body.shipments};
+  if (body.address || body.shipments)
+    start.delivery = {.address = body.address, .shipments = body.shipments};
   for (std::size_t i = 0; body.coupon_codes && i < body.coupon_codes->size(); ++i) {
     CO_TRY(terms, co_await fetch_coupon(context, (*body.coupon_codes)[i].value));
     start.coupons.push_back(std::move(terms));

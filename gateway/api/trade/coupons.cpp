@@ -61,8 +61,7 @@ task<result<std::optional<std::string>>> fetch_email_key(
   std::optional<std::string> key;
   bool is_limited = false;
   for (const auto& one : coupons) is_limited |= one.rules.uses_per_person_max.has_value();
-  if (!is_limited || !has_order_refunds(context.services().ports.entities.cluster_format()))
-    co_return key;
+  if (!is_limited) co_return key;
   CO_TRY(account, co_await context.call(context.user(), user::read{}));
   const auto& email = account.profile.email.value;
   if (!email.empty()) key = to_hex(mac_of(context.services().keys.code, "coupon " + email));

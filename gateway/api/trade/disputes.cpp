@@ -36,8 +36,7 @@ handler_result open_order_dispute(request_context& context, const dispute_openin
       messages.push_back(std::move(message));
     }
   }
-  auto chat = dispute::evidence_of(sold, std::move(messages),
-                                   context.services().ports.entities.cluster_format());
+  auto chat = dispute::evidence_of(sold, std::move(messages));
   for (const auto& one : body.photos.value_or(picture::id_list{}))
     chat.photos.push_back({.picture = one});
   const order::open_dispute command{.claim = body.claim,
@@ -55,8 +54,6 @@ handler_result add_dispute_evidence(request_context& context, const dispute::evi
 }
 
 handler_result ask_dispute_question(request_context& context, const dispute::question_body& body) {
-  if (const auto format = context.services().ports.entities.cluster_format(); !has_office(format))
-    co_return *require_format(format, data_format);
   const dispute::ask_question command{body};
   co_return co_await context.relay_to_path(command);
 }
@@ -79,7 +76,6 @@ handler_result list_dispute_statements(request_context& context) {
 handler_result read_dispute_photo(request_context& context) {
   CO_TRY(id, context.path_id<dispute_id>());
   CO_TRY(number, path_number(context, 1));
-  CO_TRY_VOID(require_kept_sales(context));
   const dispute::read_photo query{number};
   CO_TRY(found, co_await context.call(id, query));
   co_return co_await serve_private_picture(context, found.picture.unmarked());

@@ -44,9 +44,6 @@ handler_result make_bundle_offer(request_context& context, const offer::bundle_b
     co_return invalid_field(
         "/listing_ids", code::out_of_range,
         "must have 2 to " + std::to_string(offer::bundle_size_max) + " listings");
-  // An older node would ignore all listings but the first.
-  const auto format = context.services().ports.entities.cluster_format();
-  if (!has_bundles(format)) co_return *require_format(format, data_format);
   std::vector<listing_id> ids;
   for (const auto& written : body.listing_ids) {
     CO_TRY(one, parse_id<listing_id>(written));

@@ -30,7 +30,6 @@ RESALEHUB_DESCRIBE(sold_item_list, data)
 /// Fails with not_found if the caller may not read the order.
 task<result<order::sources>> read_order_sources(const request_context& context) {
   CO_TRY(id, context.path_id<order_id>());
-  CO_TRY_VOID(require_kept_sales(context));
   co_return co_await context.call(id, order::read_sources{});
 }
 
@@ -139,10 +138,6 @@ route support_route(route row) {
   return row;
 }
 
-std::optional<problem> require_kept_sales(const request_context& context) {
-  return require_format(context.services().ports.entities.cluster_format(), 7);
-}
-
 result<std::uint32_t> path_number(const request_context& context, std::size_t position) {
   const auto number = parse_number<std::uint32_t>(context.path_parameters.at(position));
   if (!number || *number == 0) return no_resource_problem();
@@ -153,7 +148,6 @@ task<std::optional<problem>> check_evidence_photos(
     const request_context& context, const std::optional<std::vector<picture_id>>& photos) {
   if (!photos || photos->empty()) co_return std::nullopt;
   CO_TRY_VOID(dispute::check_photos(*photos));
-  CO_TRY_VOID(require_kept_sales(context));
   if (!context.caller)
     co_return invalid_field("/photos", code::validation_failed,
                             "only the buyer and the seller can add photos");

@@ -12,8 +12,6 @@ namespace resalehub {
 void add_order_record_routes(api_resource& orders);
 route support_route(route row);
 
-/// Refuses while the cluster's data format has neither editions nor photos of evidence.
-std::optional<problem> require_kept_sales(const request_context& context);
 /// Returns the path parameter at this position as a number from 1, or not_found.
 result<std::uint32_t> path_number(const request_context& context, std::size_t position);
 

@@ -113,13 +113,7 @@ handler_result hand_over_order(request_context& context, const order::hand_over_
       "tries_left", static_cast<std::int64_t>(*tries_left));
 }
 
-/// A node of an older version would ignore a new field, and refund everything.
-std::optional<problem> require_order_refunds(const request_context& context) {
-  return require_format(context.services().ports.entities.cluster_format(), 7);
-}
-
 handler_result waive_order_return(request_context& context) {
-  CO_TRY_VOID(require_order_refunds(context));
   const order::waive_return command;
   co_return co_await context.relay_to_path(command);
 }
@@ -134,7 +128,6 @@ handler_result request_order_return(request_context& context, const order::retur
 }
 
 handler_result approve_order_return(request_context& context, const order::approval_body& body) {
-  if (body != order::approval_body{}) CO_TRY_VOID(require_order_refunds(context));
   CO_TRY(id, context.path_id<order_id>());
   CO_TRY(sold, co_await context.call(id, order::read{}));
   CO_TRY(saved, co_await read_saved_return_address(context, sold));
@@ -144,21 +137,18 @@ handler_result approve_order_return(request_context& context, const order::appro
 
 handler_result set_order_return_address(request_context& context,
                                         const order::return_address_body& body) {
-  CO_TRY_VOID(require_order_refunds(context));
   const order::set_return_address command{body};
   co_return co_await context.relay_to_path(command);
 }
 
 handler_result receive_order_return(request_context& context,
                                     const order::receive_return_body& body) {
-  if (body.lines) CO_TRY_VOID(require_order_refunds(context));
   const order::receive_return command{body};
   co_return co_await context.relay_to_path(command);
 }
 
 handler_result refund_order(request_context& context, const order::refund_body& body) {
   CO_TRY(id, parse_id<order_id>(body.order_id));
-  if (body.shipping) CO_TRY_VOID(require_order_refunds(context));
   auto request = context.request_to(id, order::refund{body});
   auto response = co_await context.send(std::move(request));
   if (response && response->reply.id.is_none()) co_return no_content();

@@ -19,7 +19,6 @@ RESALEHUB_DESCRIBE(order_seller, kind, business)
 
 /// Fails with not_found if the caller may not read the order.
 task<result<order_seller>> read_seller_as_sold(const request_context& context, order_id id) {
-  CO_TRY_VOID(require_kept_sales(context));
   CO_TRY(sold, co_await context.call(id, order::read_sources{}));
   order_seller found;
   if (sold.seller_terms) found.kind = sold.seller_terms->kind;

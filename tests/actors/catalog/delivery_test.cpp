@@ -172,15 +172,4 @@ TEST_CASE("a reservation is refused if the size or the countries have changed si
   book.when(checkout, wanted).refused(code::price_changed);
 }
 
-TEST_CASE("sizes and countries wait for data format 7") {
-  auto ctx = listed_with("{}").context_of(seller);
-  ctx.format = 6;
-  auto wanted = sample_market::details_in("books");
-  wanted.delivery.emplace();
-  CHECK_FALSE(check_details(wanted, nullptr, ctx).value().delivery);
-  wanted.delivery->countries = {"DE"};
-  CHECK(check_details(wanted, nullptr, ctx).problem().code == code::invalid_transition);
-  CHECK(check_for_older_nodes(wanted, *ctx.settings, 6));
-}
-
 }  // namespace resalehub::listing::delivery_cases

@@ -114,15 +114,6 @@ TEST_CASE("an ad whose category gets a checkout can be bought and does not expir
   CHECK(moved.then_a<edited, ad_ended>().effects<cancel_timer>().size() == 1);
 }
 
-TEST_CASE("before data format 7 an ad stores nothing new") {
-  const auto draft = draft_of(details_in("flats"));
-  auto ctx = draft.context_of(seller);
-  ctx.format = 6;
-  CHECK((decide(draft.state(), publish{}, ctx)->events == std::vector<event>{published{noon}}));
-  CHECK(
-      decide(flat().state(), renew{}, ctx).problem().detail.starts_with("This needs data format"));
-}
-
 TEST_CASE("after any accepted sequence an ad on sale is not sold and has an end") {
   const std::vector<command> commands{pause{},
                                       resume{},

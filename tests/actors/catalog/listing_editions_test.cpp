@@ -58,11 +58,6 @@ TEST_CASE("a listing keeps no edition that nobody relies on", "[listing]") {
   CHECK_FALSE(kept_by(sold_once(), cheaper));
   CHECK_FALSE(kept_by(sold_once(), erase_person{seller}, item));
   CHECK_FALSE(quoted_edition(sold_once().state()));
-
-  const auto one = sold_once();
-  auto ctx = one.context_of(seller);
-  ctx.format = 6;
-  CHECK(decide(one.state(), describing("Replica"), ctx)->events.size() == 1);
 }
 
 TEST_CASE("a listing keeps an edition that was sold, is reserved or has an offer", "[listing]") {

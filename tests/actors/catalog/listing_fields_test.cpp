@@ -190,19 +190,6 @@ TEST_CASE("a line of an import changes only the values that it names") {
         R"({"brand":"trek","colour":["red"],"height":60,"lights":true})");
 }
 
-TEST_CASE("before data format 7 values are refused, and none is required") {
-  auto document = settings();
-  document.categories[0].fields[0].required = true;
-  auto ctx = listing_case{item}.in_market(document).context_of(seller);
-  ctx.format = 6;
-  const auto with_values = details_in("bikes", all_values);
-  CHECK(decide({}, creation_of(with_values), ctx).problem().code == code::invalid_transition);
-  CHECK(decide({}, creation_of(details_in("bikes", "{}")), ctx).ok());
-  CHECK(check_for_older_nodes(with_values, *ctx.settings, 6)->code == code::invalid_transition);
-  CHECK(check_for_older_nodes(details_in("boats"), *ctx.settings, 6)->errors.at(0).pointer ==
-        "/category");
-}
-
 TEST_CASE("the view and the live view of a listing show the price with the buyer's fee") {
   auto document = settings();
   document.fees = {{.payer = market::fee_payer::buyer, .category = "bikes", .percent_bp = 500}};

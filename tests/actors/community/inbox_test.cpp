@@ -227,20 +227,6 @@ TEST_CASE("only the operator reports a complaint, and only about the present add
   CHECK(sent(with().after(operator_caller, complaint).when(log, news("order.placed"))).empty());
 }
 
-TEST_CASE("data format 6 stores no mail status", "[notifications]") {
-  const auto box = with();
-  const auto decide_in_format_6 = [&](const entity_id& caller, const command& c) {
-    auto ctx = box.context_of(caller);
-    ctx.format = 6;
-    return call_decide(box.state(), c, ctx);
-  };
-  const auto message = sent(box.when(log, news("order.placed"))).at(0);
-  const auto bounce = receipt_for(message, messaging::outcome::gone);
-  CHECK(decide_in_format_6(self, bounce).value().events.empty());
-  const set_mail_status report{.email = contact.email, .status = mail_status::bounced};
-  CHECK(decide_in_format_6(operator_caller, report).problem().code == code::invalid_transition);
-}
-
 TEST_CASE("the SMS of a day and the devices of a person are limited", "[notifications]") {
   auto box =
       with({.channels = channel_table{{"orders", {channel::sms}}}, .phone = "+4915112345678"});

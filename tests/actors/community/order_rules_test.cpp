@@ -60,7 +60,6 @@ TEST_CASE("the evidence of a dispute has the latest photos of the chat", "[order
   CHECK(conversation.size() == photos.size() + 1);
   CHECK(photos.front().picture == all.back().image);
   CHECK(conversation.at(*photos.front().statement).created_at == instant{30});
-  CHECK(dispute::evidence_of(sold, all, 6).conversation.size() == 1);
 }
 
 }  // namespace resalehub::order_rules_test

@@ -48,13 +48,11 @@ struct lamp_fixture {
   context ctx{.caller = ann};
 };
 
-TEST_CASE_METHOD(lamp_fixture, "a reply is encoded as its protocol and the data format say") {
+TEST_CASE_METHOD(lamp_fixture, "a reply is encoded as its protocol says") {
   CHECK(reply_to(press{}) == packed(view{1, ann}));
   CHECK(reply_to(wear_out{}).empty());
-  ctx.format = 6;
-  CHECK(reply_to(press{}) == to_json(view{3, ann}));
-  CHECK(reply_to(count{}) == packed(std::uint64_t{3}));
-  CHECK(entity->ask(packed(query{read{}}), ctx)->bytes == to_json(view{4, ann}));
+  CHECK(reply_to(count{}) == packed(std::uint64_t{2}));
+  CHECK(entity->ask(packed(query{read{}}), ctx)->bytes == packed(view{3, ann}));
 }
 
 TEST_CASE_METHOD(lamp_fixture, "a reply of another type than declared is refused without effect") {

@@ -95,13 +95,6 @@ TEST_CASE("the log of a deleted account records only the positions of further ev
   CHECK(sent_to(first, late).empty());
 }
 
-TEST_CASE("an event log is not closed while the format gate is shut", "[feed]") {
-  const auto log = with_subscribers();
-  auto ctx = log.context_of(self);
-  ctx.format = 5;
-  CHECK(decide(log.state(), erase_person{ann}, ctx)->events.empty());
-}
-
 TEST_CASE("golden bytes of event log events decode", "[feed]") {
   check_golden<event>("event_log",
                       {appended{1, 2, 3}, queued{from(0, {1}).events}, forwarded{2}, delivered{},

@@ -358,17 +358,6 @@ TEST_CASE("a debit that takes days is announced to the checkout once", "[payment
   CHECK(g.when(webhook, is(status::captured)).state().phase == phase::captured);
 }
 
-TEST_CASE("before data format 7 a report leaves nothing new in a payment", "[payment]") {
-  const auto g = paid();
-  auto ctx = g.context_of(webhook);
-  ctx.format = 6;
-  auto report = withholding(chargeback_status::needs_response, 900, 900);
-  report.has_fraud_warning = true;
-  const outcome d{g.state(), call_decide(g.state(), command{report}, ctx)};
-  d.then(chargeback_changed{{{"dp_1", 900, chargeback_status::needs_response}, {}}});
-  CHECK(d.effects<store_row>().empty());
-}
-
 TEST_CASE("any reports keep the books of a payment right, and take every refund transition",
           "[payment]") {
   std::set<std::pair<refund_phase, refund_phase>> moves;

@@ -168,20 +168,6 @@ TEST_CASE("the ledger follows the provider's balance, once for each payout", "[l
   CHECK(posted_by(older.when(self, answer_to("reverse/1", transfer))) == "nothing");
 }
 
-TEST_CASE("in data format 6 a payout writes only the events of that format", "[ledger]") {
-  const auto before = pending();
-  auto ctx = before.context_of(self);
-  ctx.format = 6;
-  const auto decide_on = [&](const payout_port::outcome& outcome) {
-    return command_outcome<state, event>{
-        before.state(),
-        call_decide(before.state(), command{answer_to("transfer/0", outcome)}, ctx)};
-  };
-  decide_on(not_yet).then_a<failed>();
-  decide_on(account_closed).then_a<failed>();
-  CHECK(posted_by(decide_on(arriving_as(1)).then(transferred{"tr"})) == "nothing");
-}
-
 TEST_CASE("a retried payout repeats only the step that has failed", "[ledger]") {
   CHECK(
       step_of(pending().after(self, answer_to("transfer/0", no)).when(operator_caller, retry{})) ==

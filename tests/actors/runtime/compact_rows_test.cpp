@@ -1,20 +1,16 @@
-// The forms of rows that `has_compact_rows` allows, and what their readers still see.
+// The compact forms of rows, and what their readers still see.
 
 #include <catch2/catch.hpp>
 
 #include "actors/runtime/host/outbox.hpp"
 #include "actors/runtime/inspection/inspection.hpp"
-#include "tests/support/stored_text.hpp"
 #include "tests/support/tally_fixture.hpp"
 
 namespace resalehub::testing {
 namespace {
 
-struct tallies_in_format : simulated_node {
-  explicit tallies_in_format(std::uint32_t first) : simulated_node(find_tally_kind), format(first) {
-    start();
-  }
-  std::uint32_t cluster_format() const override { return format; }
+struct chained_tallies : simulated_node {
+  chained_tallies() : simulated_node(find_tally_kind) { start(); }
 
   answer ask(request_mode mode, std::string body, const request_id& id = {}) {
     auto outcome = response_to({.to = subject, .mode = mode, .id = id, .body = std::move(body)});
@@ -35,14 +31,13 @@ struct tallies_in_format : simulated_node {
     start();
   }
 
-  std::uint32_t format;
   const tally::tally_id subject = numbered(1);
 };
 
 }  // namespace
 
 TEST_CASE("an entity's decisions in one log entry share a row, and it needs no record") {
-  tallies_in_format node{7};
+  chained_tallies node;
   node.run_chain("first");
   node.run_chain("second");
   node.restart();
@@ -52,17 +47,9 @@ TEST_CASE("an entity's decisions in one log entry share a row, and it needs no r
         "2 rings 0, done 1 rings 0, done 2 rings 0");
 }
 
-TEST_CASE("history and time travel show each decision, whichever format has stored it") {
-  tallies_in_format node{GENERATE(6u, 7u)};
+TEST_CASE("history and time travel show each decision of a shared row") {
+  chained_tallies node;
   const auto first = node.run_chain("first");
-  if (node.format == 6) {
-    node.restart();
-    CHECK(node.rows_stored(family::records) == 2);
-    CHECK(node.rows_stored(family::events) == 3);
-    CHECK(count_rows_with(node.state(), "disarmed") == 3);
-    CHECK(count_rows_with(node.state(), "fingerprint") == 1);
-  }
-  node.format = 7;
   node.run_chain("second");
   node.restart();
   const auto again = node.run_chain("first");
@@ -82,7 +69,7 @@ TEST_CASE("history and time travel show each decision, whichever format has stor
 }
 
 TEST_CASE("a snapshot between the decisions of one log entry loses and repeats no event") {
-  tallies_in_format node{7};
+  chained_tallies node;
   const std::string word(GENERATE(1u, 3000u), 'w');  // the long one makes a snapshot due
   const auto earlier = GENERATE(0, 1, 3);
   node.run();

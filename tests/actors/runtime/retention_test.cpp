@@ -207,29 +207,6 @@ TEST_CASE("with retention times of 0, nothing is deleted", "[retention]") {
   CHECK(market.node.counters.rows_expired.load() == 0);
 }
 
-TEST_CASE("nothing is deleted before the cluster has data format 7", "[retention]") {
-  struct upgrading_node : simulated_node {
-    using simulated_node::simulated_node;
-    std::uint32_t cluster_format() const override { return format; }
-    std::uint32_t format = 6;
-  } node{find_entity_kind};
-  node.start();
-  request_envelope request;
-  request.to = quota::derive_id("client", {});
-  request.by = gateway_caller;
-  request.body = packed_as<quota::command>(quota::take{1, whole_day});
-  REQUIRE(node.response_to(std::move(request))->ok());
-  const auto events_after = [&](int days) {
-    node.clock.at = node.clock.at + days * whole_day;
-    node.advance(milliseconds{1000});
-    return node.rows_stored(family::events);
-  };
-  CHECK(events_after(100) == 1);
-  node.format = 7;
-  CHECK(events_after(1) == 0);
-  node.crash();
-}
-
 TEST_CASE_METHOD(retention_fixture, "a checkout is deleted only if it had no payment attempt",
                  "[retention]") {
   const auto open = start(buyer, {bicycle});

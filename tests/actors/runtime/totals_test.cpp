@@ -3,9 +3,53 @@
 
 #include <catch2/catch.hpp>
 
+#include "actors/entity/typed_entity.hpp"
 #include "actors/office/totals.hpp"
 #include "actors/runtime/totals/filled_ranges.hpp"
 #include "tests/support/marketplace_fixture.hpp"
+
+/// Has a figure of the first totals, and a figure and an index that the newest format has added.
+namespace resalehub::turnstile {
+
+struct state {
+  std::uint64_t version = 0;
+  entity_id id;
+};
+struct turn {};
+struct turned {
+  entity_id id;
+};
+using command = std::variant<turn>;
+using event = std::variant<turned>;
+RESALEHUB_DESCRIBE(state, version, id)
+RESALEHUB_DESCRIBE(turned, id)
+
+result<decision<event>> decide(const state&, const command&, const context& ctx) {
+  return decision<event>{.events = {turned{ctx.self}}};
+}
+void apply(state& s, const event& e) { s = {s.version + 1, std::get<turned>(e).id}; }
+result<answer> ask(const state&, const command&, const context&) { return answer{}; }
+void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  if (s.version > 0) rows.push_back({"turns", std::to_string(s.version) + to_text(s.id), ""});
+}
+void add_figures(const state& s, figure_list& figures) {
+  if (s.version == 0) return;
+  figures.push_back({1, "old", static_cast<std::int64_t>(s.version)});
+  figures.push_back({1, "new", static_cast<std::int64_t>(s.version), data_format});
+}
+
+const entity_kind* find_kind(kind_prefix) {
+  static const entity_kind made{
+      .prefix = "trn",
+      .name = "turnstile",
+      .make_entity = make_entity<state, command, event, command>,
+      .has_figures = true,
+      .indexes = {
+          {.name = "turns", .slot_of = row_slot::id_ends_key, .since_format = data_format}}};
+  return &made;
+}
+
+}  // namespace resalehub::turnstile
 
 namespace resalehub::testing {
 namespace {
@@ -48,23 +92,36 @@ TEST_CASE("filled ranges join, and tell their gaps and unfilled slots", "[totals
   const entity_id in_slot_5{.kind = order_id::kind, .slot = 5, .unique = {7}};
   const auto middle = position_of_entity(in_slot_5);
   filled_ranges filled;
-  CHECK(filled.count_unfilled({2, 10}) == 8);
+  CHECK(filled.count_unfilled({2, 10}, 7) == 8);
   filled.add({positions_of_slots({2, 10}).from, middle});
   filled.add(positions_of_slots({8, 20}));
-  CHECK_FALSE(filled.contains(in_slot_5));
-  CHECK(filled.count_unfilled({2, 10}) == 3);
-  const auto gap = filled.first_gap_in({2, 10}).value();
+  CHECK_FALSE(filled.contains(in_slot_5, 7));
+  CHECK(filled.count_unfilled({2, 10}, 7) == 3);
+  const auto gap = filled.first_gap_in({2, 10}, 7).value();
   CHECK(gap.from == middle);
   CHECK(gap.to == positions_of_slots({8, 9}).from);
 
   filled.add(gap);
   CHECK(filled.ranges.size() == 1);
-  CHECK(filled.contains(in_slot_5));
-  CHECK_FALSE(filled.first_gap_in({2, 20}).has_value());
-  CHECK(filled.within({4, 6}).count_unfilled({0, 30}) == 28);
+  CHECK(filled.contains(in_slot_5, 7));
+  CHECK_FALSE(filled.first_gap_in({2, 20}, 7).has_value());
+  CHECK(filled.within({4, 6}).count_unfilled({0, 30}, 7) == 28);
   filled.remove({5, 6});
-  CHECK_FALSE(filled.contains(in_slot_5));
-  CHECK(filled.count_unfilled({2, 20}) == 1);
+  CHECK_FALSE(filled.contains(in_slot_5, 7));
+  CHECK(filled.count_unfilled({2, 20}, 7) == 1);
+}
+
+TEST_CASE("the filled ranges of two data formats do not affect each other", "[totals]") {
+  const entity_id in_slot_5{.kind = order_id::kind, .slot = 5, .unique = {7}};
+  filled_ranges filled;
+  filled.add(positions_of_slots({0, 10}, 7));
+  filled.add(positions_of_slots({0, 4}, 8));
+  CHECK(filled.contains(in_slot_5, 7));
+  CHECK_FALSE(filled.contains(in_slot_5, 8));
+  CHECK(filled.first_gap_in({0, 10}, 8) == positions_of_slots({4, 10}, 8));
+  filled.remove({0, 2});
+  CHECK(filled.count_unfilled({0, 10}, 7) == 2);
+  CHECK(filled.within({3, 10}).count_unfilled({0, 10}, 8) == 9);
 }
 
 TEST_CASE("a refund counts on the day of its order, through folds and crashes", "[totals]") {
@@ -155,6 +212,48 @@ TEST_CASE("the sweep counts each old entity once while it changes and the node c
   CHECK(total_in(market, {figure::refunded_orders, "EUR"}) == 6);
   CHECK(total_in(market, {figure::listings}) == 1);
   check_recount(market);
+}
+
+TEST_CASE("a later figure and index wait for their gate, and the older figures count once",
+          "[totals]") {
+  simulated_node_options options{.seed = GENERATE(range<std::uint64_t>(1, 5)), .partitions = 1};
+  options.limits.fill_step_entities = options.seed;
+  options.limits.filled_formats = {first_figures_format, data_format};
+  simulated_node node{turnstile::find_kind, options};
+  node.format = oldest_written_format;
+  node.start();
+  const auto turn_each_of_six = [&] {
+    for (std::uint8_t n = 1; n <= 6; ++n)
+      REQUIRE(node.response_to({.to = {.kind = "trn", .slot = n, .unique = {n}},
+                                .body = packed(turnstile::command{})})
+                  ->ok());
+    node.advance(milliseconds{100});
+  };
+  const auto sums = [&] {
+    return unpack_trusted<figure_sums>(node.rows_of(std::string{totals_index}, 0).at(0).value);
+  };
+  const auto unfilled_slots = [&] {
+    const auto rows = node.rows_of(std::string{unfilled_slots_index}, 0);
+    return unpack_trusted<std::uint32_t>(rows.at(0).value);
+  };
+  turn_each_of_six();
+  node.advance(milliseconds{1000});
+  CHECK(sums() == figure_sums{{"old", 6}});
+  CHECK(node.rows_of("turns", 0).empty());
+  CHECK(unfilled_slots() == 0);
+
+  node.format = data_format;
+  CHECK(unfilled_slots() > 0);
+  turn_each_of_six();
+  node.crash();
+  node.start();
+  turn_each_of_six();
+  node.advance(milliseconds{3000});
+  CHECK(sums() == figure_sums{{"new", 18}, {"old", 18}});
+  const auto rows = node.rows_of("turns", 0);
+  CHECK(rows.size() == 6);
+  for (const auto& row : rows) CHECK(row.key.starts_with('3'));
+  CHECK(unfilled_slots() == 0);
 }
 
 }  // namespace resalehub::testing

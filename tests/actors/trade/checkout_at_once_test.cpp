@@ -136,10 +136,4 @@ TEST_CASE("a retry of a purchase at once buys nothing again") {
   }
 }
 
-TEST_CASE("a purchase at once needs data format 7") {
-  auto in_format_6 = absent().context_of(bob);
-  in_format_6.format = 6;
-  CHECK(decide(state{}, bike_at_once(), in_format_6).problem().code == code::invalid_transition);
-}
-
 }  // namespace resalehub::checkout

@@ -357,14 +357,9 @@ TEST_CASE("the checkout of a bundle reserves once, at its offer, and gets no dis
   CHECK(d.effects<send>().at(0).to == *wanted.offer);
 }
 
-TEST_CASE("a checkout has only the commission before format 7 and before settings are saved",
-          "[fees]") {
+TEST_CASE("a checkout has only the commission before settings are saved", "[fees]") {
   const auto unsaved = absent().in_market(market::default_settings(), 0);
   CHECK(!unsaved.when(bob, start_in_category("bikes")).state().purchase.lines.at(0).fees);
-  auto in_format_6 = in_market_with_fees().context_of(bob);
-  in_format_6.format = 6;
-  const auto d = decide(state{}, start_in_category("bikes"), in_format_6);
-  CHECK(!std::get<started>(d->events.at(0)).purchase.lines.at(0).fees);
 }
 
 TEST_CASE("a checkout refuses ads, and currencies and countries that the market lacks", "[fees]") {

@@ -187,16 +187,6 @@ TEST_CASE("a dispute alerts all staff whenever its review begins", "[dispute]") 
   CHECK(in_review().after(staff, resolve{{nothing}}).when(self, found).made().effects.empty());
 }
 
-TEST_CASE("a dispute of data format 6 neither alerts staff nor takes their questions",
-          "[dispute]") {
-  auto ctx = fresh().context_of(bob);
-  ctx.format = 6;
-  const auto escalated = call_decide(fresh().state(), command{escalate{}}, ctx);
-  for (const auto& one : escalated->effects) CHECK_FALSE(std::holds_alternative<call_port>(one));
-  ctx.caller = staff_caller;
-  CHECK_FALSE(call_decide(in_review().state(), command{ask_question{{addressee::both, "?"}}}, ctx));
-}
-
 TEST_CASE("golden bytes of dispute events decode", "[dispute]") {
   check_golden<event>(
       "dispute",

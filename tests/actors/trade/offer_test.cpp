@@ -87,9 +87,6 @@ TEST_CASE("a bundle has different listings of one seller that all take offers", 
   apart.others[0].delivery = delivery_terms{.countries = {"FR"}};
   absent().when(bob, apart).refused(code::delivery_unavailable);
   absent().when(bob, bundle_for(3001)).refused(code::validation_failed);
-  auto in_format_6 = absent().context_of(bob);
-  in_format_6.format = 6;
-  CHECK(!decide(state{}, bundle_for(3000), in_format_6));
   CHECK(receivers_of<listing::add_offer>(absent().when(bob, bundle_for(3000))) ==
         positions{0, 1, 2});
 }
@@ -110,7 +107,6 @@ TEST_CASE("a bundle is accepted when all its items are reserved", "[bundles]") {
   talk.when(self, held_at(0)).then(item_held{0});
   talk.after(self, held_at(0)).when(self, held_at(1)).then_a<accepted>();
   talk.after(self, held_at(1));
-  CHECK(!talk.ask(bob, read_quote{}));
   CHECK(receivers_of<release>(talk.when(bob, withdraw{})) == positions{0, 1, 2});
   talk.after(purchase, hold_in(1));
   CHECK(receivers_of<convert>(talk.when(purchase, convert{1})) == positions{0, 1, 2});

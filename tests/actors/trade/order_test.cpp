@@ -439,21 +439,6 @@ TEST_CASE("the photos of a return are kept privately, and pass to its dispute", 
   CHECK(changes(one.when(quarrel, demand_return{})) == std::vector<std::int64_t>{-1, -1});
 }
 
-TEST_CASE("in data format 6 a return stores nothing that an older node cannot read", "[order]") {
-  const auto in_format_6 = [](const given_order& one, const user_id& caller, const command& c) {
-    auto ctx = one.context_of(caller);
-    ctx.format = 6;
-    return order_outcome{one.state(), call_decide(one.state(), c, ctx)};
-  };
-  in_format_6(received(), bob, request_return{{"Ugly"}, flat}).then_a<return_changed, advanced>();
-  CHECK(in_format_6(received(), bob, request_return{{"Ugly", {}, cracks}}).refusal().code ==
-        require_format(6, 7)->code);
-  const auto asked = received().after(bob, request_return{{"Ugly"}});
-  const auto approved = in_format_6(asked, ann, approve_return{{}, flat}).then_a<advanced>();
-  CHECK(view_of(approved.state(), ann).allowed_actions ==
-        std::vector<std::string>{"receive_return"});
-}
-
 TEST_CASE("the number of a known carrier becomes a link", "[order]") {
   CHECK(tracking_url_of(" ups  Express", "1Z 999") == "https://www.ups.com/track?tracknum=1Z999");
   CHECK(tracking_url_of("Mondial-Relay", "1")->starts_with("https://www.mondialrelay.fr/"));
@@ -644,21 +629,6 @@ TEST_CASE("an order with a refund of an earlier version keeps its calculation", 
   CHECK(shares_in(one).earning == 3245 * 4 / 5);
   one.after(charge, report_payment{.version = 2, .refunded = 1400});
   CHECK(shares_in(one).earning == 3245 * 3 / 5);
-}
-
-TEST_CASE("an order stores and sends nothing new before data format 7", "[order]") {
-  const auto one = shipped();
-  auto ctx = one.context_of(ann);
-  ctx.format = 6;
-  const order_outcome d{one.state(),
-                        call_decide(one.state(), command{refund{{.amount = cents(1)}}}, ctx)};
-  CHECK(!d.then_a<refund_requested>().state().history.back().cause);
-  ctx.caller = charge;
-  const command lost = report_payment{.version = 1, .charged_back = 100};
-  order_outcome{one.state(), call_decide(one.state(), lost, ctx)}.then_a<payment_reported>();
-  ctx.caller = bob;
-  order_outcome{one.state(), call_decide(one.state(), command{complaint}, ctx)}
-      .then_a<dispute_linked, advanced>();
 }
 
 TEST_CASE("an order tells its payment what the buyer complains about", "[order]") {

@@ -66,11 +66,9 @@ TEST_CASE("the controller is one entity of partition 0") {
   CHECK(awake->decide(packed(command{joining("ann", "k1")}), {controller_id(), system}).ok());
 }
 
-TEST_CASE("roles need the open gate, and gateway nodes cannot take over data") {
+TEST_CASE("gateway nodes cannot take over data") {
   auto gateway = announcing(2, "bob", "k2");
   gateway.profile.role = node_role::gateway;
-  trio().when(system, gateway).refused(code::invalid_transition);
-
   auto bob = one_joined(2, "bob", "k2");
   bob.profile = gateway.profile;
   const auto pair = [&] {
@@ -354,7 +352,6 @@ TEST_CASE("an automatic move starts only from the record that it was planned for
 }
 
 TEST_CASE("the controller records an operator's move until resizing is turned on again") {
-  trio().when(system, set_resizing{true}).refused(code::invalid_transition);  // an older format
   auto cluster = with({founded{2, 7}, one_joined(1, "ann", "k1")});
   cluster.after(system, merge{1});
   CHECK(seen(cluster).resizing.last_move->reason == placement::move_reason::manual);
@@ -381,9 +378,6 @@ TEST_CASE("member numbers keep their old values, and grow beyond 2^32 log entrie
       earlier = member;
     }
   }
-  CHECK(may_add_member_at(wrap - 1, 6));
-  CHECK_FALSE(may_add_member_at(wrap, 6));
-  CHECK_FALSE(may_add_member_at(added_index_max + 1, 7));
 }
 
 TEST_CASE("queries return everything but the keys") {
@@ -427,8 +421,8 @@ TEST_CASE("every command in every phase of a node is accepted or refused by name
         "remove: not_found invalid_transition ok -\n"
         "remove_dead: not_found ok ok -\n"
         "open_format: - ok ok ok\n"
-        "split: invalid_transition invalid_transition invalid_transition invalid_transition\n"
-        "merge: invalid_transition invalid_transition invalid_transition invalid_transition\n"
+        "split: shard_unavailable shard_unavailable shard_unavailable shard_unavailable\n"
+        "merge: ok ok ok ok\n"
         "record_map: - - - -\n"
         "record_members: validation_failed ok ok ok\n");
 }

@@ -236,7 +236,7 @@ TEST_CASE("nothing moves while the cluster changes", "[resizing]") {
     return name_of(plan.phase);
   };
   CHECK(phase_if([](auto& view) { view.map.move.emplace(); }) == "moving");
-  CHECK(phase_if([](auto& view) { view.format = 6; }) == "upgrading");
+  CHECK(phase_if([](auto& view) { view.format = oldest_written_format; }) == "upgrading");
   CHECK(phase_if([](auto& view) { ++view.nodes[1].program_format; }) == "upgrading");
   CHECK(phase_if([](auto& view) { view.nodes[1].is_draining = true; }) == "draining");
   CHECK(phase_if([](auto& view) { view.nodes[1].is_usable = false; }) == "node_unavailable");

@@ -288,25 +288,24 @@ TEST_CASE("a group with more than 2^32 entries gives a returning node a higher m
   leader.one.on_applied({.chunks = 1});
   leader.write_log();
   REQUIRE(leader.one.is_leader());
-  const auto learners_after = [&](std::vector<node_number> added, std::uint32_t format) {
+  const auto learners_after = [&](std::vector<node_number> added) {
     replica_command order{.partition = partition, .index = leader.one.membership_log_index()};
     order.voters = {source};
     order.added = std::move(added);
     leader.one.on_applied({.index = leader.owner.commits_to});
-    leader.one.change_members(order, format);
+    leader.one.change_members(order);
     leader.write_log();
     return leader.one.members().learners;
   };
-  CHECK(learners_after({2}, 6).empty());  // the previous version would misread the number
-  const auto first = learners_after({2}, 7).at(0);
+  const auto first = learners_after({2}).at(0);
   CHECK(node_of(first) == 2);
   CHECK(first > make_member_number(2, UINT32_MAX));
   CHECK_FALSE(leader.one.answer_membership_query({partition, first}));
-  REQUIRE(learners_after({}, 7).empty());
+  REQUIRE(learners_after({}).empty());
   CHECK(leader.one.answer_membership_query({partition, first}));
   CHECK(leader.one.answer_membership_query({partition, make_member_number(2, 5)}));
   CHECK_FALSE(leader.one.answer_membership_query({partition, make_member_number(2, far + 100)}));
-  CHECK(learners_after({2}, 7).at(0) > first);
+  CHECK(learners_after({2}).at(0) > first);
 
   lone_replica returned(2);
   returned.add(make_member_number(2, UINT32_MAX));

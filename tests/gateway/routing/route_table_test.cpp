@@ -250,3 +250,31 @@ TEST_CASE("health is served on both listeners, metrics on the admin listener onl
   CHECK(api.admin("GET", "/readyz").body["effect"] == "none");
   CHECK(api.admin("GET", "/healthz").status == 200);
 }
+
+TEST_CASE("a route of a new data format is refused until the gate is open") {
+  const auto routes = all_routes();
+  const auto found = std::ranges::find_if(routes, [](const route* row) {
+    return row->at.pattern == "/v1/categories" && row->at.method == http_method::get;
+  });
+  auto& since = const_cast<route*>(*found)->since_format;
+  since = data_format;
+  gateway_fixture api;
+  api.market.format = oldest_written_format;
+  CHECK(api.call("GET", "/v1/categories").code() == "invalid_transition");
+  api.market.format = data_format;
+  CHECK(api.call("GET", "/v1/categories").status == 200);
+  since = 0;
+}
+
+TEST_CASE("no route of the previous data format waits for the gate") {
+  gateway_fixture api;
+  api.market.format = oldest_written_format;
+  const auto owner = api.sign_up_staff("olga", "administrator");
+  for (const auto* row : all_routes()) {
+    if (row->since_format == data_format || row->served_on == listener::admin) continue;
+    const std::string method{name_of(row->at.method)};
+    CAPTURE(method, row->at.pattern);
+    const auto response = api.call(method, target_of(*row), example_request(*row, owner.token));
+    CHECK(response.text.find("needs data format") == std::string::npos);
+  }
+}

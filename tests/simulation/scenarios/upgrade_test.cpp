@@ -3,7 +3,44 @@
 
 #include <catch2/catch.hpp>
 
+#include "actors/entity/typed_entity.hpp"
+#include "cluster/node/format_gate.hpp"
 #include "tests/simulation/kit/test_cluster.hpp"
+
+/// The newest format has added a command, a field and a query to this entity.
+namespace resalehub::bell {
+
+struct state {
+  std::uint64_t version = 0;
+};
+struct ring {
+  since_format<data_format, std::int64_t> volume = {};
+};
+struct mute {
+  static constexpr std::uint32_t since_format = data_format;
+};
+struct count_rings {};
+struct count_mutes {
+  static constexpr std::uint32_t since_format = data_format;
+};
+struct used {};
+using command = std::variant<ring, mute>;
+using query = std::variant<count_rings, count_mutes>;
+using event = std::variant<used>;
+RESALEHUB_DESCRIBE(state, version)
+RESALEHUB_DESCRIBE(ring, volume)
+
+result<decision<event>> decide(const state&, const command&, const context&) {
+  return decision<event>{.events = {used{}}};
+}
+void apply(state& s, const event&) { ++s.version; }
+result<answer> ask(const state& s, const query&, const context&) {
+  return answer{std::to_string(s.version)};
+}
+const entity_kind kind{
+    .prefix = "bel", .name = "bell", .make_entity = make_entity<state, command, event, query>};
+
+}  // namespace resalehub::bell
 
 using namespace resalehub;
 using namespace resalehub::simulation;
@@ -17,7 +54,8 @@ class old_cluster : public test_cluster {
       : test_cluster({.seed = seed, .machines = 4, .absent_machines = {4}}) {
     cluster().options_of_nodes().format_delay = delay;
     for (machine_number machine = 1; machine <= 4; ++machine)
-      stored(machine).program_format = stored(machine).directory_format = oldest_data_format;
+      stored(machine).program_format = stored(machine).directory_format = oldest_written_format;
+    register_kind(bell::kind);
     start_cluster();
   }
 
@@ -90,7 +128,7 @@ TEST_CASE("a rollback or an old joiner at the end of an upgrade never meets the 
     for (const auto machine : {1u, 2u, 3u}) nodes.install(machine, data_format);
     nodes.run_until("a directory is marked", [&] { return nodes.count_marked() > 0; });
     nodes.run_for(milliseconds{seed * seed * 3});
-    if (seed % 2 == 0) nodes.install(1 + seed % 3, oldest_data_format);
+    if (seed % 2 == 0) nodes.install(1 + seed % 3, oldest_written_format);
     else nodes.add_machine(4);
     nodes.run_for(milliseconds{3000});
     const auto record = read_controller(nodes);
@@ -102,6 +140,42 @@ TEST_CASE("a rollback or an old joiner at the end of an upgrade never meets the 
     nodes.run_until("the gate is open", [&] { return nodes.count_open() >= members; });
   }
   CHECK((outcomes.contains(0) && outcomes.contains(3)));
+}
+
+TEST_CASE("a command, field or query of the new format is refused until the gate is open") {
+  old_cluster nodes(3, milliseconds{0});
+  for (const auto machine : {1u, 2u, 3u}) nodes.install(machine, data_format);
+  const entity_id door{.kind = bell::kind.prefix, .slot = 1, .unique = {1}};
+  const auto execute = [&](const bell::command& c) { return nodes.execute(door, c); };
+  const auto ask = [&](const bell::query& q) { return nodes.query(door, q); };
+  const auto refusal = require_format(oldest_written_format, data_format)->detail;
+  CHECK(execute(bell::ring{}));
+  CHECK(execute(bell::ring{3}).problem().detail == refusal);
+  CHECK(execute(bell::mute{}).problem().detail == refusal);
+  CHECK(ask(bell::count_mutes{}).problem().detail == refusal);
+  CHECK(ask(bell::count_rings{})->bytes == "1");
+
+  nodes.cluster().at(1).running->actors().open_format_gate();
+  nodes.run_until("the gate is open", [&] { return nodes.count_open() == 3; });
+  CHECK(execute(bell::ring{3}));
+  CHECK(execute(bell::mute{}));
+  CHECK(ask(bell::count_mutes{})->bytes == "3");
+}
+
+TEST_CASE("a delivery of the new format passes a node that has not learned of the open gate") {
+  const request_envelope delivery{.to = {.kind = bell::kind.prefix},
+                                  .by = {.kind = order_id::kind, .unique = {1}},
+                                  .body = packed(bell::command{bell::mute{}})};
+  const auto find_bell = [](kind_prefix) { return &bell::kind; };
+  CHECK_FALSE(check_request_format(delivery, oldest_written_format, find_bell));
+}
+
+TEST_CASE("a format is retired if the directory or the stored roster has it") {
+  constexpr auto retired = oldest_written_format - 1;
+  CHECK(find_retired_format(retired, {}) == retired);
+  CHECK(find_retired_format(data_format, {.version = 1, .format = retired}) == retired);
+  CHECK_FALSE(find_retired_format(oldest_written_format, {}));
+  CHECK_FALSE(find_retired_format(data_format, {.version = 1, .format = oldest_written_format}));
 }
 
 TEST_CASE("a drained node can be removed although an earlier move is recorded late") {

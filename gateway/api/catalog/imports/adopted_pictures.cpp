@@ -12,8 +12,6 @@ namespace {
 /// Returns false if the account is deleted, so that nothing more may be stored for it. An absent
 /// account takes pictures, because an avatar is stored before its person.
 task<result<bool>> takes_adopted_pictures(const request_context& context, user_id owner) {
-  const auto format = context.services().ports.entities.cluster_format();
-  if (!has_imported_markets(format)) co_return *require_format(format, data_format);
   CO_TRY(account, co_await context.call(owner, user::read_adoption{}));
   co_return account.phase != user::phase::anonymized;
 }

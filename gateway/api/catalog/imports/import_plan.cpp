@@ -63,11 +63,9 @@ result<reading_options> reading_options_of(const request_context& context) {
 /// A new listing checks its details again. Doing it here shows the mistake in the preview, and
 /// spares the download of the pictures.
 std::optional<problem> check_line(const file_line& line, const reading_options& options,
-                                  std::uint32_t format, std::set<listing_id>& changed) {
-  TRY_VOID(listing::check_for_older_nodes(line.fields.values, *options.settings, format));
+                                  std::set<listing_id>& changed) {
   if (!line.id) {
     resalehub::context rules{};
-    rules.format = format;
     rules.settings = options.settings;
     TRY_VOID(listing::check_details(line.fields.values, nullptr, rules));
     return std::nullopt;
@@ -81,13 +79,12 @@ std::optional<problem> check_line(const file_line& line, const reading_options& 
   return std::nullopt;
 }
 
-result<listing_file> read_and_check(std::string_view bytes, const reading_options& options,
-                                    std::uint32_t format) {
+result<listing_file> read_and_check(std::string_view bytes, const reading_options& options) {
   TRY(file, read_listing_file(bytes, options));
   std::set<listing_id> changed;
   std::map<std::string, std::size_t> times_seen;
   for (auto& line : file.lines) {
-    if (line.is_carried_out()) line.refusal = check_line(line, options, format, changed);
+    if (line.is_carried_out()) line.refusal = check_line(line, options, changed);
     // Equal lines in one file are several items.
     if (line.is_carried_out() && !line.id)
       line.identity += std::to_string(times_seen[line.identity]++);
@@ -186,11 +183,8 @@ task<result<listing_file>> plan_import(request_context& context) {
   CO_TRY_VOID(co_await check_seller(context));
   CO_TRY(options, reading_options_of(context));
   auto& services = context.services();
-  const auto format = services.ports.entities.cluster_format();
   result<listing_file> file = problem{code::overloaded, "Too many files are being read."};
-  const std::function<void()> read = [&] {
-    file = read_and_check(context.request.body, options, format);
-  };
+  const std::function<void()> read = [&] { file = read_and_check(context.request.body, options); };
   co_await services.import_thread->run(read);
   if (!file) co_return file;
   const auto& query = context.query_parameters;

@@ -29,32 +29,19 @@ problem missing_columns_problem(const std::vector<std::string>& missing) {
       .with("missing_columns", missing);
 }
 
-std::vector<std::string> ignored_columns_of(const listing_files::column_layout& layout,
-                                            bool takes_pictures) {
+std::vector<std::string> ignored_columns_of(const listing_files::column_layout& layout) {
   std::vector<std::string> out;
   for (std::size_t at = 0; at < layout.names.size() && out.size() < ignored_columns_max; ++at) {
-    const auto& used_as = layout.used_as[at];
-    if (!layout.names[at].empty() &&
-        (used_as.empty() || (used_as == "pictures" && !takes_pictures)))
+    if (!layout.names[at].empty() && layout.used_as[at].empty())
       out.push_back(
           listing_files::to_identifier(utf8_prefix(layout.names[at], ignored_name_bytes_max)));
   }
   return out;
 }
 
-/// Before the upgrade is finished, a job has no notes and no pictures, so a skipped line fails.
-void fit_to_older_nodes(import_job::start& command) {
-  for (auto& line : command.lines) line.picture_urls.clear();
-  for (const auto& note : std::exchange(command.notes, {}))
-    if (import_job::skips_line(note.kind))
-      command.errors.push_back(import_job::make_line_error(
-          note.line, {code::invalid_transition, "the line was skipped: " + note.detail}));
-}
-
 import_job::start make_job_command(const request_context& context, const job_id& job,
                                    listing_files::listing_file file) {
-  const bool is_upgraded = has_foreign_imports(context.services().ports.entities.cluster_format());
-  import_job::start command{.ignored_columns = ignored_columns_of(file.layout, is_upgraded)};
+  import_job::start command{.ignored_columns = ignored_columns_of(file.layout)};
   for (auto& line : file.lines) {
     command.notes.insert(command.notes.end(), line.notes.begin(), line.notes.end());
     if (line.refusal)
@@ -70,7 +57,6 @@ import_job::start make_job_command(const request_context& context, const job_id&
                                          .quantity = line.quantity},
                              .picture_urls = std::move(line.picture_urls)});
   }
-  if (!is_upgraded) fit_to_older_nodes(command);
   return command;
 }
 

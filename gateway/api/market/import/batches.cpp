@@ -96,9 +96,6 @@ std::uint64_t fingerprint_of_market(const request_context& context) {
 }
 
 result<record_batch> read_batch(const request_context& context) {
-  if (const auto format = context.services().ports.entities.cluster_format();
-      !has_imported_markets(format))
-    return *require_format(format, data_format);
   record_batch batch;
   if (!unpack(context.request.body, batch))
     return problem{code::malformed_request,

@@ -63,7 +63,6 @@ result<listing::adopted> check_listing_command(const record_context& context,
   const auto& services = context.request.services();
   resalehub::context rules{};
   rules.now = services.now();
-  rules.format = services.ports.entities.cluster_format();
   rules.settings = services.settings();
   return listing::check_adoption(c, rules);
 }

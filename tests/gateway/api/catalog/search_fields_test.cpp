@@ -99,14 +99,6 @@ TEST_CASE_METHOD(searched_market, "a wrong field filter is refused with a reason
     }
 }
 
-TEST_CASE_METHOD(searched_market, "field filters wait for the upgrade of all nodes", "[search]") {
-  api.market.format = 6;
-  CHECK(api.call("GET", "/v1/search?field=brand:trek").code() == "invalid_parameter");
-  CHECK(call(anna, "POST", "/v1/me/saved-searches", {{"fields", {"brand:trek"}}}).code() ==
-        "invalid_transition");
-  CHECK(find("category=bikes")["total"] == 3);
-}
-
 TEST_CASE_METHOD(searched_market, "a hit has the buyer's price and the way to sell", "[search]") {
   document.fees = {{.payer = market::fee_payer::buyer, .percent_bp = 500}};
   save_settings();

@@ -115,11 +115,3 @@ TEST_CASE_METHOD(market_with_places,
   CHECK(countries[0]["country"] == "AT");
   CHECK(countries[1]["towns"] == 1);
 }
-
-TEST_CASE("a cluster of the previous data format has no places") {
-  gateway_fixture api;
-  api.market.format = 6;
-  CHECK(api.admin("PUT", "/admin/places", {.raw_body = "DE"}).code() == "invalid_transition");
-  CHECK(api.call("GET", "/v1/places?q=bonn").body["data"] == json::array());
-  CHECK(api.market.asked == 0);
-}

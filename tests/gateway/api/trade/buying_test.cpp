@@ -167,12 +167,12 @@ TEST_CASE_METHOD(shop, "a purchase in one request is refused only if it is known
   const auto buy = [&] {
     return call("POST", "/v1/checkouts", {.token = berta.token, .key = "once", .body = wanted});
   };
-  market.format = 6;
-  CHECK(buy().code() == "invalid_transition");
+  market.unavailable = {listing_id::kind};
+  CHECK(buy().code() == "shard_unavailable");
   CHECK(get(berta, "/v1/checkouts")["data"].empty());
-  market.format = data_format;
+  market.unavailable = {};
   CHECK(buy().body["status"] == "completed");
-  market.format = 6;  // a node that has not learnt of the new format yet
+  market.unavailable = {listing_id::kind};
   CHECK(buy().body["status"] == "completed");
   market.unavailable = {checkout_id::kind};
   CHECK(buy().code() == "shard_unavailable");

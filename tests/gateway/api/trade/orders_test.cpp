@@ -87,35 +87,10 @@ TEST_CASE_METHOD(sold_order, "a repeated refund request pays once", "[orders]") 
   CHECK(available() == 1);
 }
 
-TEST_CASE_METHOD(sold_order, "what data format 6 has stored as JSON is served in format 7",
-                 "[orders]") {
-  api.market.format = 6;
-  const auto room =
-      "/v1/rooms/" + std::string{post(berta, "/v1/rooms", {{"order_id", id}})["id"]} + "/messages";
-  const json message{{"client_msg_id", "1"}, {"text", "It is bent"}};
-  const auto posted = post(berta, room, message);
-  ship();
-  const request_parts claim{.token = berta.token, .key = "claim", .body = {{"reason", "damaged"}}};
-  const auto opened = api.call("POST", path + "/disputes", claim);
-  REQUIRE(opened.body["seller"]["display_name"] == "anna");
-  const auto news = get(berta, "/v1/notifications");
-  const auto events = get(berta, "/v1/events");
-
-  api.market.format = data_format;
-  CHECK(api.call("POST", path + "/disputes", claim).text == opened.text);
-  CHECK(post(berta, room, message) == posted);
-  CHECK(get(berta, "/v1/notifications") == news);
-  CHECK(get(berta, "/v1/events") == events);
-  post(anna, room, {{"client_msg_id", "2"}, {"text", "It was straight"}});
-  const auto both = get(berta, room)["data"];
-  CHECK(both.at(0) == posted);
-  CHECK(both.at(1)["text"] == "It was straight");
-}
-
 TEST_CASE("an order is handed over with a code that only its buyer sees", "[orders]") {
   sold_order one{json::parse(
       R"({"shipping_options":[{"method":"pickup","price":{"amount":0,"currency":"EUR"}}]})")};
-  one.api.market.format = GENERATE(6U, data_format);
+  one.api.market.format = GENERATE(oldest_written_format, data_format);
   auto support = one.api.sign_up_staff("sue", "support");
   support.token = one.post(support, "/v1/admin/users/" + one.berta.id + "/login-as")["secret"];
   for (const auto& shown : {one.get(support, one.path), one.get(support, "/v1/orders")["data"][0]})

@@ -2,8 +2,9 @@
 // disputed. `verify` must find the totals of the overview equal to its recount, during the faults
 // and after them, and the totals must have every acknowledged purchase.
 //
-// In the workload "old_totals", the cluster starts with data format 6 and is upgraded during the
-// faults, so the sweep fills in totals and list rows while entities change and slots move.
+// In the workload "old_totals", the cluster starts with the gate to the totals shut, and opens it
+// during the faults, so the sweep fills in totals and list rows while entities change and slots
+// move.
 
 #include <deque>
 
