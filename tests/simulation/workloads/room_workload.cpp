@@ -42,7 +42,6 @@ class room_workload final : public client_workload {
   }
 
   void start() override {
-    links_offers_ = has_deal_threads(cluster_.at(1).persisted.directory_format);
     for (const auto& one : rooms_)
       send(command_of<room::command>(
                one.id, one.sides[0],
@@ -98,7 +97,7 @@ class room_workload final : public client_workload {
     const auto name = fresh_key();
     auto& what = one.posted[name];
     what = {client, one.sides[random_.below(2)], "message " + name, 0, {}};
-    if (links_offers_ && one.posted.size() % posts_per_offer == 0) make_offer(one);
+    if (one.posted.size() % posts_per_offer == 0) make_offer(one);
     resalehub::request_envelope request;
     request.to = one.id;
     request.by = what.sender;
@@ -311,7 +310,6 @@ class room_workload final : public client_workload {
 
   std::vector<simulated_room> rooms_;
   std::uint32_t opened_ = 0;
-  bool links_offers_ = false;
   std::map<listing_id, offered_listing> offers_;
 };
 
