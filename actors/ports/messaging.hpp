@@ -46,12 +46,12 @@ struct notice_fields {
   std::optional<std::string> order_number;  ///< this and the next two: for a withdrawal
   std::optional<std::string> withdrawn_items;
   std::optional<instant> withdrawn_at;
-  std::optional<bool> is_earning_held;  ///< chooses the sentence on when a seller gets the money
+  std::optional<bool> holds_until_completed;  ///< chooses the sentence on when the money comes
 };
 RESALEHUB_DESCRIBE(notice_fields, amount, carrier, deadline_at, title, tracking_number, url,
                    buyer_price, seller_gets, cause, pieces, piece_price, bundle_size, outcome,
                    refund, listing_id, person_id, order_number, withdrawn_items, withdrawn_at,
-                   is_earning_held)
+                   holds_until_completed)
 using notice_values = partial<notice_fields>;
 
 /// One piece of news, in no particular language.

@@ -602,7 +602,7 @@ struct placed_data {
   event_data order;
   /// The earning, with the delivery fee. Like the next, empty in events of earlier versions.
   std::optional<money> seller_gets;
-  std::optional<bool> is_earning_held;  ///< it stays pending until the return period has ended
+  std::optional<bool> holds_until_completed;  ///< the earning waits for the return period
 };
 /// Data of the public events about refunds and chargebacks.
 struct money_data {
@@ -645,7 +645,7 @@ RESALEHUB_DESCRIBE(line_source, line_id, listing_id, edition)
 RESALEHUB_DESCRIBE(sources, lines, return_photos, seller, seller_terms)
 RESALEHUB_DESCRIBE(order_updated, order_id, status, allowed_actions)
 RESALEHUB_DESCRIBE_GROUP(event_data, buyer_id, seller_id, title, amount, by, deadline_at)
-RESALEHUB_DESCRIBE(placed_data, order, seller_gets, is_earning_held)
+RESALEHUB_DESCRIBE(placed_data, order, seller_gets, holds_until_completed)
 RESALEHUB_DESCRIBE(money_data, order, cause, seller_gets)
 RESALEHUB_DESCRIBE(withdrawal_data, order, order_number, withdrawn_items, withdrawn_at)
 RESALEHUB_DESCRIBE(shipment_data, order, carrier, tracking_number)

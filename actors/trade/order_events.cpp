@@ -248,7 +248,7 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     feed.add(placed_types["order.placed"],
              {.order = data,
               .seller_gets = earning,
-              .is_earning_held = s.details.terms.holds_until_completed},
+              .holds_until_completed = s.details.terms.holds_until_completed},
              accounts);
     feed.add(types["order.paid"], data, accounts);
   } else {

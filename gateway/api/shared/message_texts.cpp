@@ -242,7 +242,7 @@ rendered_notice message_texts::render(const messaging::notice& notice, const not
     return out;
   }
   const std::string_view untrue_part =
-      fields->is_earning_held.value_or(false) ? "balance" : "held_balance";
+      fields->holds_until_completed.value_or(false) ? "balance" : "held_balance";
   for (const auto part : template_text_parts) {
     if (part == untrue_part) continue;
     const auto key = part == "text" ? text_key : template_key(notice.name, part);

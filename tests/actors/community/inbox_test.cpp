@@ -71,7 +71,8 @@ TEST_CASE("an event is one message on each wanted channel with an address", "[no
         R"("tracking_number":null,"url":null,"buyer_price":null,"seller_gets":null,)"
         R"("cause":null,"pieces":null,"piece_price":null,"bundle_size":null,)"
         R"("outcome":null,"refund":null,"listing_id":null,"person_id":null,)"
-        R"("order_number":null,"withdrawn_items":null,"withdrawn_at":null})");
+        R"("order_number":null,"withdrawn_items":null,"withdrawn_at":null,)"
+        R"("holds_until_completed":null})");
   CHECK(outcome.effects<store_row>().size() == 1);
   CHECK(with({.channels = channel_table{{"disputes", {}}}})
             .when(log, news("dispute.opened"))
