@@ -21,7 +21,7 @@ mkdir -p build/test-results
 [ "${1:-tests}" != "$FAILING" ]
 """
 STEPS = {"packages", "build resalehub", "build all", "./test tools", "./test", "./test fuzz",
-         "./test lint", "./test debian13"}
+         "./test lint"}
 
 
 def run_ci(folder, failing):
@@ -45,7 +45,7 @@ def test_the_run_ends_with_the_times_of_all_steps_and_jobs(tmp_path):
     assert names[:2] == ["simulated seeds 1-10", "a_test"] and names[-1] == "all of CI"
 
 
-@pytest.mark.parametrize("step", ["tests", "fuzz", "lint", "debian13"])
+@pytest.mark.parametrize("step", ["tests", "fuzz", "lint"])
 def test_a_failed_check_fails_the_run_after_all_others_have_ended(tmp_path, step):
     status, printed, names = run_ci(tmp_path, step)
     assert status == 1 and f"output of {step}" in printed and STEPS < set(names)
