@@ -40,7 +40,7 @@ struct inspection_fixture : simulated_node {
   inspected inspect(const inspection_request& wanted = {}) {
     auto response = send_inspection(packed(wanted));
     REQUIRE(response.ok());
-    auto read = from_json<inspected>(response->bytes);
+    auto read = decode_any_format<inspected>(response->bytes);
     REQUIRE(read.ok());
     return *read;
   }

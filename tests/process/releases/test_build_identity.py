@@ -10,7 +10,8 @@ from harness.operating import metric, run_with_options
 def test_the_log_the_metrics_and_doctor_name_the_same_commit(start_node):
     version = re.fullmatch(r"(\d+\.\d+\.\d+)\n", releases.output_of("--version"))[1]
     node = start_node({"cluster.partitions": 1})
-    first = json.loads(node.log_text().splitlines()[0])
+    # The log is written in the background, so a line for the operator may precede it.
+    first = json.loads(next(one for one in node.log_text().splitlines() if one.startswith("{")))
     assert (first["event"], first["version"]) == ("starting", version)
     commit = first["commit"]
     if (releases.ROOT / ".git").exists():

@@ -37,6 +37,9 @@ class watched_entity final : public loaded_entity {
     listener_.on_decision(ctx.self, type, decision_listener::stage::after);
     return response;
   }
+  std::uint32_t needed_format(std::string_view message, bool is_query) const override {
+    return inner_->needed_format(message, is_query);
+  }
   void apply_event(std::string_view event) override { inner_->apply_event(event); }
   void restore(std::string_view snapshot) override { inner_->restore(snapshot); }
   std::string snapshot() const override { return inner_->snapshot(); }
