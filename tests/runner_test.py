@@ -84,7 +84,7 @@ def test_a_simulation_without_totals_or_with_a_late_error_is_a_failure():
 
 def test_broken_variants_run_where_the_program_supports_them(tmp_path):
     assert list(runner.broken_jobs(tmp_path, "", "", tmp_path)) == []
-    program = tmp_path / "tests" / "simulation" / "simulation"
+    program = tmp_path / "tests" / "simulation" / "simulation_breakable"
     program.parent.mkdir(parents=True)
     program.touch()
     jobs = list(runner.broken_jobs(tmp_path, "", "", tmp_path))
