@@ -3,7 +3,8 @@
 # instantiates once per folder. So two sources in a folder must not use the same file-local name.
 
 # These folders are one unit together with their subfolders.
-set(whole_folders "actors/runtime|actors/trade|app|tests/gateway/api|tests/simulation/workloads")
+set(whole_folders
+  "base|actors/runtime|actors/trade|app|tests/gateway/api|tests/simulation/workloads")
 # These folders are too small for units of their own, and share one in each target.
 set(small_folders "actors(/market|/promotion|/shipping)?|gateway(/api/(market|promotion|shared))?")
 # Each of these folders is split into two units, so that a rebuild after an edit is quick.
