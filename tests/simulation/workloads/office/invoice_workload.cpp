@@ -65,6 +65,11 @@ class invoice_workload final : public client_workload {
       cluster_.run_for(2 * second_ns);
       check_eventually("invoices", 6 * delivery_limit_ns, [this] { return audit(); });
     }
+    if (!documents_.empty() && !cluster_.first_violation()) {
+      repeat_issue(unpack_trusted<accounting::invoice>(documents_.begin()->second));
+      cluster_.run_for(2 * second_ns);
+      check_eventually("invoices", delivery_limit_ns, [this] { return audit(); });
+    }
     for (const auto& [number, bytes] : documents_)
       ++cluster_.counts()["invoices: " + std::string{resalehub::name_of(
                                              unpack_trusted<accounting::invoice>(bytes).kind)}];
@@ -154,6 +159,18 @@ class invoice_workload final : public client_workload {
       cluster_.time().after(random_.between(1, 1500) * millisecond_ns,
                             [this, number] { cluster_.start(cluster_.at(number)); });
     }
+  }
+
+  /// Asks for the month of this document again, as a repeated delivery of the billing would. A kill
+  /// seldom hits the short time in which that happens by itself.
+  void repeat_issue(const accounting::invoice& issued) {
+    accounting::fee_charge charge{};
+    charge.supplied_in = issued.supplied_in;
+    charge.currency = issued.total.gross.currency;
+    charge.amount = issued.total.gross.amount;
+    const invoice_series::issue again{issued.month, 0, issued.issuer, issued.vat_bp, {charge}};
+    response_of(1,
+                step(invoice_series::derive_id(issued.customer_id), billing::derive_id({}), again));
   }
 
   bool has_new_documents() {
