@@ -112,6 +112,7 @@ add_library(resalehub_actors STATIC
   accounts/user_access_rules.cpp
   accounts/user_address.cpp
   accounts/user_adoption.cpp
+  accounts/user_factor_rules.cpp
   accounts/user_name.cpp
   accounts/user_queries.cpp
   accounts/user_seller.cpp
@@ -220,6 +221,8 @@ add_library(resalehub_actors STATIC
   trade/order_table.cpp
   trade/order_view.cpp
   trade/pricing.cpp
+  trade/safeguards/bundle_recount.cpp
+  trade/safeguards/order_credit.cpp
   trade/sale_line.cpp
   trade/sale_terms.cpp
   trade/tracking_links.cpp

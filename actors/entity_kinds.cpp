@@ -30,10 +30,9 @@ std::span<const entity_kind> entity_kinds() {
 }
 
 const entity_kind* find_entity_kind(kind_prefix prefix) {
-  const auto kinds = entity_kinds();
-  const auto found = std::find_if(kinds.begin(), kinds.end(),
-                                  [&](const entity_kind& kind) { return kind.prefix == prefix; });
-  return found != kinds.end() ? &*found : nullptr;
+  for (const auto& kind : entity_kinds())
+    if (kind.prefix == prefix) return &kind;
+  return nullptr;
 }
 
 row_slot_rule find_index_rule(std::string_view name) {

@@ -81,11 +81,8 @@ add_executable(resalehub
   serve.cpp
   start_checks.cpp
   up_command.cpp
+  workbook_process.cpp
 )
 set_target_properties(resalehub PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 target_link_libraries(resalehub PRIVATE resalehub_commands resalehub_drivers resalehub_gateway)
-if(NOT RESALEHUB_SANITIZE)  # sanitizers have an allocator of their own
-  find_library(TCMALLOC tcmalloc_minimal REQUIRED)
-  target_link_libraries(resalehub PRIVATE ${TCMALLOC})
-endif()
 set_target_properties(resalehub resalehub_commands PROPERTIES IS_COLD ON)

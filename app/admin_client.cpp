@@ -189,13 +189,31 @@ result<parsed_json<audit_log::verification>> admin_client::verify_audit_log(
       {"POST", "/admin/audit-log/verify", R"({"heads":)" + to_json(earlier_heads) + "}"});
 }
 
-result<std::string> admin_client::set_roles(const std::string& email,
-                                            const std::vector<std::string>& roles) {
+result<std::string> admin_client::find_account_path(const std::string& email) {
   TRY(found, fetch<found_accounts>({"GET", "/admin/users?email=" + percent_encode(email), ""}));
   if (found.value.data.empty())
     return problem{code::not_found, "no account has this e-mail address: sign up first"};
-  return send({"PUT", "/admin/users/" + to_text(found.value.data[0].id) + "/roles",
-               R"({"roles":)" + to_json(roles) + "}"});
+  return "/admin/users/" + to_text(found.value.data[0].id);
+}
+
+result<std::string> admin_client::set_roles(const std::string& email,
+                                            const std::vector<std::string>& roles) {
+  TRY(path, find_account_path(email));
+  return send({"PUT", path + "/roles", R"({"roles":)" + to_json(roles) + "}"});
+}
+
+result<std::vector<std::vector<std::string>>> admin_client::list_staff() {
+  TRY(found, fetch<found_accounts>({"GET", "/admin/users?group=staff&limit=100", ""}));
+  std::vector<std::vector<std::string>> rows;
+  for (const auto& one : found.value.data)
+    rows.push_back({one.profile.email.value, user::roles_set{one.privileges.roles}.audit_detail()});
+  return rows;
+}
+
+result<parsed_json<enrolment_link_view>> admin_client::reset_second_factor(
+    const std::string& email) {
+  TRY(path, find_account_path(email));
+  return fetch<enrolment_link_view>({"POST", path + "/reset-second-factor", "{}"});
 }
 
 result<parsed_json<causal_trace>> admin_client::trace_entity(const std::string& id) {

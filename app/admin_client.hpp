@@ -15,6 +15,7 @@
 #include "actors/runtime/inspection/inspection.hpp"
 #include "actors/verify/report.hpp"
 #include "cluster/network/reloadable_tls_context.hpp"
+#include "gateway/api/accounts/enrolment_link_view.hpp"
 #include "gateway/api/operations/backups.hpp"
 #include "gateway/api/operations/cluster_admin_views.hpp"
 #include "gateway/providers/http_client.hpp"
@@ -52,6 +53,9 @@ class admin_client {
       const std::vector<audit_log::link>& earlier_heads);
   /// Replaces the roles of an account, and returns the account as JSON.
   result<std::string> set_roles(const std::string& email, const std::vector<std::string>& roles);
+  /// Returns the address and the roles of each of the newest 100 accounts that have a role.
+  result<std::vector<std::vector<std::string>>> list_staff();
+  result<parsed_json<enrolment_link_view>> reset_second_factor(const std::string& email);
 
   result<parsed_json<market::market_settings>> read_market();
   /// These two take the settings as JSON.
@@ -106,6 +110,7 @@ class admin_client {
     std::string content_type = "application/json";
   };
 
+  result<std::string> find_account_path(const std::string& email);
   result<std::string> send(const admin_request& request);
   problem explain(problem refusal, const admin_request& request);
   template <class T>

@@ -35,7 +35,7 @@ void parse_endpoint(const std::string& prefix, const std::string& text, flags& i
 
 /// Adds --config, the short forms --http, --admin and --data-dir, and a flag for each option of
 /// config/options.hpp. Their values are checked later, by load_all_options().
-void add_node_flags(CLI::App& command, const options& defaults, flags& into) {
+void add_node_flags_now(CLI::App& command, const options& defaults, flags& into) {
   command
       .add_option(
           "--config", into.config_file,
@@ -65,6 +65,11 @@ void add_node_flags(CLI::App& command, const options& defaults, flags& into) {
         ->type_name("VALUE")
         ->group("Options");
   }
+}
+
+/// CLI11 compares each new flag with all others, so only the chosen subcommand gets these.
+void add_node_flags(CLI::App& command, const options& defaults, flags& into) {
+  command.preparse_callback([&](std::size_t) { add_node_flags_now(command, defaults, into); });
 }
 
 CLI::Option* add_other_folders_flag(CLI::App& command, command_line& into) {
@@ -292,6 +297,11 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
 
   roles->add_option("EMAIL", set.name, "The account's e-mail address.")->required();
   roles->add_option("ROLE", set.roles, "moderator, support or administrator; none removes all.");
+  add("reset-second-factor",
+      "Print a link with which a member of staff enrols a new second factor.",
+      ctl_action::reset_second_factor)
+      ->add_option("EMAIL", set.name, "The account's e-mail address.")
+      ->required();
   inspect->add_flag("--history", set.history, "Print its events, too.");
   inspect->add_option("--as-of", set.as_of, "Show it as it was after the event with this version.");
   remove->add_flag("--dead", set.dead,
@@ -456,6 +466,9 @@ std::optional<int> parse_command_line(int count, const char* const* words, comma
     return std::nullopt;
   } catch (const CLI::Success& help) {
     return app.exit(help);
+  } catch (const CLI::ExtrasError&) {  // its own message has the words in reverse order
+    return print_error("These arguments were not expected: " +
+                       CLI::detail::join(app.remaining(true), " "));
   } catch (const CLI::ParseError& error) {
     return print_error(error.what());
   }

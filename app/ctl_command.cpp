@@ -149,6 +149,7 @@ class ctl_command {
   int verify_index();
   int verify_audit_log();
   int set_roles();
+  int reset_second_factor();
   int run_top();
   std::vector<top_row> sample_node_metrics(const std::vector<node_summary>& nodes);
 
@@ -187,6 +188,7 @@ int ctl_command::run() {
     case ctl_action::verify: return verify_market();
     case ctl_action::verify_audit_log: return verify_audit_log();
     case ctl_action::roles: return set_roles();
+    case ctl_action::reset_second_factor: return reset_second_factor();
     case ctl_action::export_market: return export_market(cluster_);
     case ctl_action::apply_market: return apply_market(cluster_, options_.name);
     case ctl_action::import_market: break;  // `run_ctl` starts it, because it needs several clients
@@ -274,6 +276,15 @@ int ctl_command::set_roles() {
   if (!account) return print_refusal(account.problem().detail);
   return print(options_.json ? *account
                              : "roles of " + options_.name + ": " + join_names(options_.roles));
+}
+
+int ctl_command::reset_second_factor() {
+  const auto link = cluster_.reset_second_factor(options_.name);
+  if (!link) return print_refusal(link.problem().detail);
+  if (options_.json) return print(link->json);
+  return print("The passkeys and the authenticator app of " + options_.name +
+               " are removed. This link adds a new one, once and until " +
+               to_rfc3339(link->value.expires_at) + ":\n" + link->value.url);
 }
 
 int ctl_command::drain_node() {
@@ -375,9 +386,17 @@ int ctl_command::show_or_confirm_restore() {
   if (options_.json) return print(status->json);
   const auto& [moment, restored_at, is_paused] = status->value;
   if (!moment || !restored_at) return print("this market was not restored");
-  return print("restored at " + to_rfc3339(*restored_at) + " to the state of " +
-               to_rfc3339(*moment) + "\n" +
-               std::string{is_paused ? paused_money_advice : "Refunds and payouts run."});
+  auto text = "restored at " + to_rfc3339(*restored_at) + " to the state of " +
+              to_rfc3339(*moment) + "\n" +
+              std::string{is_paused ? paused_money_advice : "Refunds and payouts run."};
+  if (!options_.confirm) return print(text);
+  const auto staff = cluster_.list_staff();
+  if (!staff) text += "\nThe staff could not be listed: " + staff.problem().detail;
+  else if (!staff->empty())
+    text +=
+        "\nThe staff have the roles, passwords and second factors of that moment. Check them:\n" +
+        format_table({"EMAIL", "ROLES"}, *staff);
+  return print(text);
 }
 
 int ctl_command::purge_nodes() {

@@ -33,6 +33,7 @@ enum class ctl_action {
   top,
   verify_index,
   roles,
+  reset_second_factor,
   export_market,
   apply_market,
   import_market,

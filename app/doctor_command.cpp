@@ -211,6 +211,10 @@ int run_doctor(const command_line& line, const options& set, clock_port& clock,
   for (const auto& warning : start.warnings) out.recommend(false, warning, {});
   if (start.faults.empty()) out.require(true, "the checks of the start", {});
   diagnose_market(start, out);
+  // The owner's own choice is in the database, which a running node has locked.
+  out.recommend(*set.safeguards_enabled, "safeguards.enabled: " + set.safeguards_enabled.text(),
+                "Turn the safeguards on, with this option or at /owner/safeguards. A choice that "
+                "the owner has saved there counts instead of the option.");
   diagnose_backups(set, start, clock, out);
   diagnose_disk(set, clock, out);
   diagnose_encryption(set, entropy, out);

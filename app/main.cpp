@@ -13,6 +13,7 @@
 #include "app/serve.hpp"
 #include "app/stop_signals.hpp"
 #include "app/system_ports.hpp"
+#include "app/workbook_process.hpp"
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "config/cores.hpp"
@@ -52,6 +53,7 @@ void raise_limit_of_open_files() {
 }
 
 int run(int count, char** words) {
+  if (count == 3 && words[1] == read_workbook_subcommand) run_read_workbook(words[2]);
   if (sodium_init() < 0) return print_error("libsodium cannot be initialised");
   stop_signals signals;
   std::signal(SIGPIPE, SIG_IGN);

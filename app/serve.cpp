@@ -24,6 +24,7 @@
 #include "app/start_checks.hpp"
 #include "app/system_ports.hpp"
 #include "app/up_command.hpp"
+#include "app/workbook_process.hpp"
 #include "base/log.hpp"
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
@@ -100,6 +101,8 @@ class server {
   void reload();
   std::string listener_urls() const;
   void invite_owner();
+  /// Logs a warning if the safeguards are off, as soon as the saved settings are known.
+  void recommend_safeguards();
 
  private:
   result<done> start_node();
@@ -122,7 +125,8 @@ class server {
   real_entropy entropy_;
   push_forwarder pushes_;
   market::settings_copy settings_{*default_settings_of(options_),
-                                  !payment_mode_of(options_).is_none()};
+                                  !payment_mode_of(options_).is_none(),
+                                  *options_.safeguards_enabled};
   external_services services_{options_, clock_, entropy_, settings_};
   metric_list own_metrics_;
   computed_gauges build_info_{
@@ -143,6 +147,7 @@ class server {
   std::optional<picture_bucket_claim> bucket_claim_;
   std::optional<ticker> bucket_claim_ticker_;
   std::optional<owner_invitation> invitation_;
+  std::optional<ticker> safeguard_advice_;
   std::uint16_t public_port_ = 0;
   std::uint16_t admin_port_ = 0;
 };
@@ -265,6 +270,9 @@ void server::start_gateway(const secret_key& key) {
   loops_ = std::make_unique<loop_group>(static_cast<std::size_t>(thread_counts_of(options_).loops));
   std::vector<loop_executor> executors;
   for (std::size_t i = 0; i < loops_->size(); ++i) executors.push_back(loops_->executor(i));
+  const auto pack_workbook = [this](std::string_view file) {
+    return pack_workbook_in_child(file, node_->clock());
+  };
   const gateway_ports ports{.entities = node_->entities(),
                             .clock = node_->clock(),
                             .entropy = entropy_,
@@ -277,7 +285,8 @@ void server::start_gateway(const secret_key& key) {
                             .fetch = services_.make_sign_in_client(),
                             .start_node = [this] { return ask_up_for_node(*options_.node_up_pid); },
                             .tracer = exporter_.get(),
-                            .has_backup = [this] { return has_backup(); }};
+                            .has_backup = [this] { return has_backup(); },
+                            .pack_workbook = pack_workbook};
   auto settings =
       gateway_options_of(options_, node_->admin().local_view()->market.has_safe_defaults());
   services_.add_provider_to(settings);
@@ -348,6 +357,17 @@ void server::invite_owner() {
                       site + make_setup_path(derive_secrets(*secret), clock_.now()));
 }
 
+void server::recommend_safeguards() {
+  safeguard_advice_.emplace("advice", milliseconds{1000}, [this, is_due = true]() mutable {
+    if (!settings_.is_loaded() || !std::exchange(is_due, false)) return;
+    if (!settings_.current()->safeguards().on)
+      log_event(log_level::warning, "safeguards_off",
+                {{"detail",
+                  "Cheating can cost the market money without a limit. Turn the safeguards on at "
+                  "/owner/safeguards."}});
+  });
+}
+
 std::string server::listener_urls() const {
   const auto url = public_url(*options_.http_address);
   const std::string admin_scheme = options_.admin_certificate->empty() ? "http://" : "https://";
@@ -397,6 +417,9 @@ int serve(const options& set, stop_signals& signals) {
     log_event(log_level::warning, "unsafe_setting", {{"detail", warning}});
   for (const auto& warning : find_outdated_options(set))
     log_event(log_level::warning, "outdated_option", {{"detail", warning}});
+  if (report.identity && report.identity->format < oldest_written_format)
+    if (const auto fault = check_ports_are_free(set, clock, entropy))
+      return print_start_failure(*fault);
   if (report.identity && !report.identity->market.payments.is_recorded())
     if (const auto recorded = record_payment_mode(set, entropy); !recorded)
       return print_start_failure(recorded.problem());
@@ -408,6 +431,7 @@ int serve(const options& set, stop_signals& signals) {
     return signals.interrupted() ? 0 : print_start_failure(started.problem());
   print("resalehub serves " + running->listener_urls());
   running->invite_owner();
+  running->recommend_safeguards();
 
   auto signal = signals.wait();
   for (; signal == SIGHUP; signal = signals.wait()) running->reload();

@@ -95,6 +95,7 @@ class start_checker {
     };
     report(find_unsafe_settings(options_), is_production);
     report(find_unfinished_settings(options_), is_production && has_safe_defaults());
+    report(find_discouraged_settings(options_), false);
   }
 
   void check_listeners() {
@@ -194,6 +195,21 @@ class start_checker {
 
 start_report check_start(const options& set, clock_port& clock, entropy_port& entropy) {
   return start_checker{set, clock, entropy}.run();
+}
+
+std::optional<problem> check_ports_are_free(const options& set, clock_port& clock,
+                                            entropy_port& entropy) {
+  const auto node = node_options_of(set);
+  for (const auto& [address, port] :
+       {std::pair{&set.http_address, &set.http_port}, {&set.admin_address, &set.admin_port}}) {
+    if (port == &set.http_port && *set.node_role == "data") continue;
+    TRY(probe, tls_links::make(node.links, {.cluster = {}, .name = node.name}, {clock, entropy}));
+    if (auto opened = probe->listen(**address, static_cast<std::uint16_t>(**port)); !opened)
+      return problem{opened.problem().code, "Cannot listen on " + **address + " port " +
+                                                port->text() + " (" + std::string{port->name()} +
+                                                "), so the data was not upgraded."};
+  }
+  return std::nullopt;
 }
 
 result<done> record_payment_mode(const options& set, entropy_port& entropy) {

@@ -21,6 +21,11 @@ struct start_report {
 /// Changes nothing, and works while a node uses data_dir.
 start_report check_start(const options& set, clock_port& clock, entropy_port& entropy);
 
+/// Fails if the node could not open one of its listeners. A start that upgrades the data for good
+/// asks first, because the listeners open only afterwards.
+std::optional<problem> check_ports_are_free(const options& set, clock_port& clock,
+                                            entropy_port& entropy);
+
 /// Records the payment mode of the options in a data directory that has none yet. Fails with
 /// `forbidden` if the stored payments are of another mode. No node may use the directory.
 result<done> record_payment_mode(const options& set, entropy_port& entropy);

@@ -69,3 +69,5 @@ RESALEHUB_BUG(earning_claimed_twice, "a payout leaves the earnings that it claim
 RESALEHUB_BUG(bundle_partly_reserved, "an offer keeps the other items of a bundle when one cannot be reserved")
 RESALEHUB_BUG(label_bought_twice, "a shipment that has waited for its label orders it again with a new key")
 RESALEHUB_BUG(invoice_issued_twice, "a series issues the documents of a month again when the request is repeated")
+RESALEHUB_BUG(labels_on_credit, "a seller gets labels, and refunds their postage, whatever the seller owes")
+RESALEHUB_BUG(return_labels_on_credit, "a buyer gets a return label that no refund pays for")

@@ -52,6 +52,10 @@ RESALEHUB_CODE(not_verified, 403, false, "The e-mail address or phone number is 
     "Request a one-time code from POST /v1/auth/otp, and enter it.")
 RESALEHUB_CODE(proof_required, 403, false, "This change needs a fresh proof of your identity",
     "Enter a one-time code with the purpose reauthenticate, then send the request again.")
+RESALEHUB_CODE(second_factor_required, 403, false, "Staff need a second factor for this",
+    "Prove a passkey or a code of your authenticator app, then send the request again.")
+RESALEHUB_CODE(last_second_factor, 403, false, "Staff cannot remove their last second factor",
+    "Add another passkey or an authenticator app first.")
 RESALEHUB_CODE(signup_denied, 403, false, "The marketplace does not accept this account",
     "The member meta gives the reason: domain, invitation or hook.")
 RESALEHUB_CODE(seller_not_ready, 403, false, "You have no seller account",
@@ -148,6 +152,8 @@ RESALEHUB_CODE(refund_exceeds_captured, 422, false, "The refund is larger than w
     "Refund less. The member meta says how much can still be refunded.")
 RESALEHUB_CODE(content_blocked, 422, false, "The text is against the rules of the marketplace",
     "Change the text and send it again.")
+RESALEHUB_CODE(credit_exhausted, 409, false, "The market advances no more money to this person",
+    "Send the parcel without a label, or ask the seller to cancel. Earnings that pay a debt make room again.")
 RESALEHUB_CODE(wrong_pickup_code, 422, false, "The pick-up code is wrong",
     "Ask the buyer for the code. If no tries are left, the buyer has to confirm the receipt instead.")
 RESALEHUB_CODE(order_in_dispute, 423, false, "A dispute or a chargeback about this order is open",

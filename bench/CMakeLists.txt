@@ -14,6 +14,7 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   commits.cpp
   comparison.cpp
   consumer.cpp
+  crawlers.cpp
   endurance.cpp
   harness.cpp
   hot.cpp

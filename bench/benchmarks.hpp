@@ -10,6 +10,7 @@ namespace resalehub::bench {
 void measure_commits(const settings& all, report& into);
 void measure_reads(const settings& all, report& into);
 void measure_pages(const settings& all, report& into);
+void measure_crawlers(const settings& all, report& into);
 void measure_checkout_purchases(const settings& all, report& into);
 void measure_checkout_add(const settings& all, report& into);
 void measure_hot(const settings& all, report& into);

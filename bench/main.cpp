@@ -27,6 +27,8 @@ constexpr benchmark benchmarks[] = {
      "reads of a listing per second at 64 connections, compared with a minimal Beast server",
      measure_reads},
     {"pages", "pages of listings per second as HTML, compared with their JSON", measure_pages},
+    {"crawlers", "reads per second while a client asks for feeds and sitemaps, and without it",
+     measure_crawlers},
     {"checkout.purchases", "complete purchases per second on one node, and their rows and bytes",
      measure_checkout_purchases},
     {"checkout.add", "time to add an item to a cart with 1 and with 50 lines",

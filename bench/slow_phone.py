@@ -139,7 +139,7 @@ def main() -> int:
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(
             executable_path=ROOT / "tests/browser/chromium.sh",
-            env=os.environ | {"CHROMIUM": shutil.which("chromium")})
+            env=os.environ | {"CHROMIUM": shutil.which("chromium-headless-shell")})
         for name in names:
             with Node(OPTIONS) as node:
                 rows = MEASUREMENTS[name](browser, Market(node.http, node.admin))

@@ -81,15 +81,20 @@ std::vector<std::string> publish_listings(const endpoint& to, const std::vector<
     return sellers[which % sellers.size()];
   };
   std::vector<std::string> ids(wanted.listings);
-  send_all(
-      to,
-      {.count = ids.size(),
-       .at = [&](std::size_t which) { return listing_creation(seller_of(which), wanted.quantity); },
-       .take =
-           [&](std::size_t which, const reply& answer) {
-             expect(answer, 201);
-             ids[which] = text_in(answer.body, "id");
-           }});
+  send_all(to, {.count = ids.size(),
+                .at =
+                    [&](std::size_t which) {
+                      auto creation = listing_creation(seller_of(which), wanted.quantity);
+                      if (!wanted.photos.empty())
+                        creation.body.insert(
+                            1, R"("images":[")" + wanted.photos[which % sellers.size()] + R"("],)");
+                      return creation;
+                    },
+                .take =
+                    [&](std::size_t which, const reply& answer) {
+                      expect(answer, 201);
+                      ids[which] = text_in(answer.body, "id");
+                    }});
   send_all(to, {.count = ids.size(),
                 .at =
                     [&](std::size_t which) {

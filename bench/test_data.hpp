@@ -21,7 +21,8 @@ std::vector<std::string> make_tickets(const endpoint& to, const person& who, std
 
 struct stock {
   std::size_t listings = 0;
-  std::int64_t quantity = 1'000'000;  ///< of each
+  std::int64_t quantity = 1'000'000;     ///< of each
+  std::vector<std::string> photos = {};  ///< empty, or the id of a picture of each seller
 };
 /// Creates and publishes listings. Returns their ids.
 std::vector<std::string> publish_listings(const endpoint& to, const person& seller,

@@ -206,6 +206,9 @@ struct options {
       all, "admin.moves_money", true,
       "Whether one operator or administrator can refund, decide disputes and change payouts alone. "
       "If not, this always takes two members of staff."};
+  option<bool> safeguards_enabled{
+      all, "safeguards.enabled", false,
+      "Whether the safeguards against cheating apply, until the owner has saved their own choice."};
 
   // -- limits of an HTTP connection ---------------------------------------------------------------
   option<std::int64_t> limits_request_line_bytes{

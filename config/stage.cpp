@@ -10,11 +10,22 @@ namespace {
 
 /// Returns a function that adds an unsafe setting to `found`, unless allow_unsafe names it.
 auto make_reporter(const options& set, std::vector<std::string>& found) {
-  return [&set, &found](bool is_unsafe, const std::string& name, const char* advice) {
+  return [&set, &found](bool is_unsafe, const std::string& name, const std::string& advice) {
     const bool is_allowed =
         *set.stage == "development" || std::ranges::count(*set.allow_unsafe, name) > 0;
     if (is_unsafe && !is_allowed) found.push_back(name + ": " + advice);
   };
+}
+
+bool is_remote_url(std::string_view url, std::string_view scheme) {
+  if (!url.starts_with(scheme)) return false;
+  url.remove_prefix(scheme.size());
+  url = url.substr(0, url.find_first_of("/?#"));
+  url.remove_prefix(url.rfind('@') + 1);  // 0 without credentials
+  const auto host = url.substr(0, url.find(':'));
+  const bool is_loopback_address =
+      host.starts_with("127.") && host.find_first_not_of("0123456789.") == std::string_view::npos;
+  return !is_loopback_address && host != "localhost" && !url.starts_with("[::1]");
 }
 
 }  // namespace
@@ -45,6 +56,29 @@ std::vector<std::string> find_unfinished_settings(const options& set) {
             "buyers cannot enter a card; set stripe.publishable_key");
   report_if(!set.mail_url->empty() && set.mail_from->ends_with(".example"), "example_sender",
             "mail servers refuse this sender; set mail.from");
+  return found;
+}
+
+std::vector<std::string> find_plain_urls(const options& set) {
+  std::vector<std::string> names;
+  for (const auto* url :
+       {&set.messaging_site_url, &set.stripe_url, &set.sendcloud_url, &set.sendcloud_points_url,
+        &set.s3_url, &set.sms_url, &set.signup_hook_url, &set.oidc_issuer, &set.otlp_url})
+    if (is_remote_url(**url, "http://")) names.emplace_back(url->name());
+  if (!*set.mail_starttls && is_remote_url(*set.mail_url, "smtp://"))
+    names.emplace_back(set.mail_url.name());
+  return names;
+}
+
+std::vector<std::string> find_discouraged_settings(const options& set) {
+  std::vector<std::string> found;
+  const auto report_if = make_reporter(set, found);
+  report_if(set.messaging_site_url->empty(), "no_site_url",
+            "pages, sitemaps and the feed repeat the host that a request names; set "
+            "messaging.site_url");
+  for (const auto& name : find_plain_urls(set))
+    report_if(true, "plain_urls",
+              name + " does not use TLS, so the network can read what is sent there");
   return found;
 }
 

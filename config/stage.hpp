@@ -17,4 +17,10 @@ std::vector<std::string> find_unsafe_settings(const options& set);
 /// starts with them, also in production.
 std::vector<std::string> find_unfinished_settings(const options& set);
 
+/// Returns the names of the options that lead to another machine without TLS, in any stage.
+std::vector<std::string> find_plain_urls(const options& set);
+
+/// Returns, in the form of `find_unsafe_settings`, settings with which every market starts.
+std::vector<std::string> find_discouraged_settings(const options& set);
+
 }  // namespace resalehub

@@ -222,16 +222,25 @@ class Shop:
         return "admin" in self.tokens
 
     def set_up_market(self):
-        """Saves the demo's settings, unless somebody has saved settings before."""
+        """Saves the demo's settings, unless somebody has saved settings before. Returns whether it
+        has saved them."""
         current = Client(self.address).call("GET", "/v1/market")
         if current.headers["ETag"] != '"v0"':
-            return
+            return False
         settings = current.expect(200) | read_toml("market.toml")
         file = (DRAWINGS / "bikes.png").read_bytes()
         banner = self.post("admin", "/v1/admin/market/pictures", file,
                            headers={"Content-Type": "image/png"})
         settings["front_page"][0]["picture"] = banner["hash"]
         self.send("admin", "PUT", "/v1/admin/market", settings, headers={"If-Match": '"v0"'})
+        return True
+
+    def turn_on_safeguards(self, admin):
+        """Staff need no second factor, so that a visitor gets in with the printed password."""
+        operator = Client(admin)
+        settings = operator.call("GET", "/admin/market").expect(200)
+        settings["safeguards"] = {"on": True, "staff_second_factor": False}
+        operator.call("PUT", "/admin/market", settings).expect(200)
 
     def load_places(self):
         """Loads a few towns in the format of GeoNames, unless the market has places."""
@@ -397,6 +406,7 @@ def stock(shop: Shop, admin: str | None, clock: Clock | None = None) -> None:
     """With the node's clock, the shop grows over many days."""
     people = read_toml("people.toml")
     listings = read_listings()
+    has_own_settings = False
     with concurrent.futures.ThreadPoolExecutor(CONNECTIONS) as threads:
 
         def for_all(function, rows):
@@ -405,7 +415,7 @@ def stock(shop: Shop, admin: str | None, clock: Clock | None = None) -> None:
 
         list(threads.map(shop.sign_up, *zip(*people["people"].items())))
         if admin and shop.hire(admin, *OWNER):
-            shop.set_up_market()
+            has_own_settings = shop.set_up_market()
             shop.load_places()
             shop.has_duties = shop.send(None, "GET", "/v1/market").get("duties") is not None
         list(threads.map(shop.add_address, *zip(*people["addresses"].items())))
@@ -442,6 +452,8 @@ def stock(shop: Shop, admin: str | None, clock: Clock | None = None) -> None:
         for name in "aino", "bao", "greta":
             demo_duties.give_tax_data(shop, name, people["people"][name])
         demo_duties.send_notices(shop)
+    if has_own_settings:
+        shop.turn_on_safeguards(admin)
     shop.sign_up("visitor", "Visitor")
 
 
@@ -456,6 +468,7 @@ The shop is full: http://{address}
   aino@demo.example   sells: has listings, sales, a balance, and offers and questions to answer
   admin@demo.example  is the owner: changes look, fields and fees at http://{address}/owner
                       (like moderator@ and support@, only if the admin listener is open)
+                      Staff need no second factor in the demo. In a real market they do.
   password            {PASSWORD}
   coupon              {COUPON["code"]}, for Aino's items in a cart
 """, flush=True)
@@ -513,6 +526,7 @@ def stock_in_the_past(program: str, options: list[str], data: pathlib.Path) -> N
             for entry in data.glob("*"):
                 shutil.rmtree(entry) if entry.is_dir() else entry.unlink()
             if isinstance(error, KeyboardInterrupt):
+                print("Stopped. The next start begins the demo again.")
                 sys.exit(0)
             log.seek(0)
             sys.exit(f"{''.join(log.readlines()[-5:])}the demo failed: {error}")

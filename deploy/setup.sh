@@ -41,7 +41,9 @@ NODE_MAJOR_MIN=18
 # Only needed by the tests of the journal.
 TEST_PACKAGES=hledger
 # Only needed for tests/browser/.
-BROWSER_PACKAGES="chromium fonts-noto-color-emoji"
+BROWSER_PACKAGES="chromium-headless-shell fonts-noto-color-emoji"
+# Compilers and clang-tidy are about a tenth faster if malloc asks for huge pages.
+HUGE_PAGES=glibc.malloc.hugetlb=1
 
 print_step() { printf '== %s\n' "$*" >&2; }
 
@@ -206,10 +208,12 @@ configure() {
 compile() {
   local folder=$1 target=$2
   exec 9>"$folder/compile.lock"
-  flock 9
+  flock --nonblock 9 || { print_step "waiting for another build in $folder"; flock 9; }
   # With the base folder, other checkouts on this machine use the same entries of the cache. Without
-  # CCACHE_SLOPPINESS, ccache skips the units that use a precompiled header.
-  CCACHE_BASEDIR=$PWD CCACHE_SLOPPINESS=pch_defines,time_macros \
+  # CCACHE_SLOPPINESS, ccache skips the units that use a precompiled header, and without
+  # CCACHE_DEPEND it runs the preprocessor a second time for each new unit.
+  CCACHE_BASEDIR=$PWD CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 \
+    GLIBC_TUNABLES=$HUGE_PAGES \
     /usr/bin/python3 deploy/build_progress.py "$folder" "$target" || fail "the build failed"
   exec 9>&-
 }

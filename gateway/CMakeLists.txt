@@ -52,6 +52,7 @@ add_library(resalehub_routing STATIC
   auth/access_token.cpp
   auth/ad_token.cpp
   auth/attestation.cpp
+  auth/authenticator_codes.cpp
   auth/backup_cipher.cpp
   auth/base64url.cpp
   auth/digest.cpp
@@ -112,6 +113,7 @@ add_library(resalehub_gateway STATIC
   api/accounts/openid_connect.cpp
   api/accounts/passkeys.cpp
   api/accounts/privacy.cpp
+  api/accounts/second_factor.cpp
   api/accounts/sessions.cpp
   api/accounts/sign_in.cpp
   api/accounts/sign_up.cpp
@@ -216,6 +218,7 @@ add_library(resalehub_gateway STATIC
   api/search_aids/place_lookup.cpp
   api/search_aids/places.cpp
   api/search_aids/towns.cpp
+  api/shared/change_report.cpp
   api/shared/csv_writer.cpp
   api/shared/download.cpp
   api/shared/message_catalog.cpp
@@ -256,6 +259,7 @@ add_library(resalehub_gateway STATIC
   pages/addresses.cpp
   pages/browse_page.cpp
   pages/category_texts.cpp
+  pages/crawler_files.cpp
   pages/front_sections.cpp
   pages/html.cpp
   pages/listing_page.cpp

@@ -8,6 +8,7 @@
 #include <boost/asio/use_awaitable.hpp>
 
 #include "base/check.hpp"
+#include "gateway/api/catalog/imports/import_threads.hpp"
 #include "gateway/api/catalog/imports/picture_downloader.hpp"
 #include "gateway/api/catalog/picture_decoder.hpp"
 #include "gateway/api/community/notice_lookup.hpp"
@@ -22,8 +23,6 @@
 
 namespace resalehub {
 namespace {
-
-constexpr std::size_t import_files_waiting_max = 16;
 
 using loop_timer = boost::asio::basic_waitable_timer<
     std::chrono::steady_clock, boost::asio::wait_traits<std::chrono::steady_clock>, loop_executor>;
@@ -99,7 +98,7 @@ struct gateway::parts {
                .pictures = std::make_shared<picture_decoder>(*options.set),
                .passwords = make_argon2_hasher(options.passwords),
                .verify_thread = std::make_shared<worker_pool>(1, SIZE_MAX),
-               .import_thread = std::make_shared<worker_pool>(1, import_files_waiting_max)},
+               .imports = std::make_shared<import_threads>()},
         site(loop_count),
         public_api(shared, listener::public_api, api_resources(),
                    std::bind_front(&shop_site::respond, &site)),

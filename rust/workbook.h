@@ -12,6 +12,7 @@ enum resalehub_workbook_outcome : uint8_t {
   resalehub_workbook_too_large,  ///< for `unpacked_bytes_max`
   resalehub_workbook_stopped,    ///< by `add_cell`
   resalehub_workbook_damaged,
+  resalehub_workbook_long_format,  ///< many styles name a very long number format
 };
 
 enum resalehub_cell_kind : uint8_t {

@@ -55,6 +55,7 @@ SPECIAL_SIMULATIONS = [
     ("search aids", 10, "--workloads search_aids"),
     ("fees", 30, "--workloads fees"),  # the full check has 2,000 seeds
     ("bundles and labels", 10, "--workloads bundles,labels"),  # the full check has 2,000 seeds
+    ("tricks", 10, "--workloads tricks"),  # the full check has 2,000 seeds
     ("evidence", 10, "--workloads evidence"),
     ("imports", 6, "--splits --workloads imports"),
     ("stragglers", 4, "--workloads stragglers"),
@@ -70,6 +71,7 @@ BROKEN_VARIANTS = {
               "late_success_ignored", "claims_ignored", "webhook_lost"],
     "books": ["fee_posted_twice", "immediate_capture_kept", "invoice_issued_twice"],
     "deals": ["label_bought_twice", "bundle_partly_reserved"],
+    "tricks": ["labels_on_credit", "return_labels_on_credit"],
     "operations": ["clock_unguarded", "backup_misses_erasures"],
     "splits": ["move_misses_writes", "feed_barrier_ignored", "moved_slots_counted_again"],
 }
@@ -331,7 +333,10 @@ def test_environment(folder, sanitizer, output):
     return os.environ | {
         "RESALEHUB_BINARY": str(ROOT / folder / "resalehub"),
         "RESALEHUB_SANITIZE": sanitizer,
-        "PYTHONDONTWRITEBYTECODE": "1",
+        # Each test file starts Python, and each browser test Playwright's Node.js.
+        "PYTHONPYCACHEPREFIX": str(ROOT / "build" / "compiled-scripts"),
+        "PYTHONDONTWRITEBYTECODE": "",  # or Python would compile even its own library each time
+        "NODE_COMPILE_CACHE": str(ROOT / "build" / "compiled-scripts"),
         "ASAN_OPTIONS": f"{log}:detect_leaks=1:detect_stack_use_after_return=1",
         "LSAN_OPTIONS": f"suppressions={support}/sanitize_leak.txt:print_suppressions=0",
         "UBSAN_OPTIONS": f"{log}:print_stacktrace=1",

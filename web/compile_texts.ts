@@ -27,7 +27,7 @@ export function compileFile(messages: Record<string, string>): MessageGroup {
 export const firstTexts = [
   ...['actions', 'ads', 'browse', 'conditions', 'legal', 'listing', 'nav', 'notFound', 'problems', 'staff', 'states'],
   ...['wishes', 'cart.currencyNotAllowed', 'coupons.reasons', 'notifications.bell', 'pictures.bytesMax'],
-  ...['pictures.pixelsMax', 'reviews.rating', 'security.denied', 'support.contact', 'yourData.anonymous'],
+  ...['pictures.pixelsMax', 'refusals', 'reviews.rating', 'security.denied', 'support.contact', 'yourData.anonymous'],
 ];
 export const isFirstText = (key: string) => firstTexts.some((first) => `${key}.`.startsWith(`${first}.`));
 

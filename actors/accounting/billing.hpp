@@ -57,12 +57,14 @@ struct state {
   customer_charges unfinished;  ///< of the last customer of a page
   std::set<user_id> awaited;    ///< their series have not reported yet
   std::uint64_t version = 0;
+  since_format<8, instant> upgraded_at = {};  ///< see `upgrade_noticed`
 };
 RESALEHUB_DESCRIBE(invoiced_month, month, vat_bp, closed_at, totals)
 RESALEHUB_DESCRIBE(latest_sale, month, names_buyer_fee, seller)
 RESALEHUB_DESCRIBE(customer_charges, customer, charges)
 RESALEHUB_DESCRIBE(state, phase, revision, is_on, vat_bp, issuer, open_month, months, series_count,
-                   closing, cursor, has_more, pages, sale, unfinished, awaited, version)
+                   closing, cursor, has_more, pages, sale, unfinished, awaited, version,
+                   upgraded_at)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -111,8 +113,14 @@ struct documents_counted {
 struct month_closed {
   instant at;
 };
-using event = std::variant<settings_followed, months_added, closing_started, ledger_page_read,
-                           ledger_read, charges_sent, documents_counted, month_closed>;
+/// The first decision in data format 8. Earlier releases could lose a change of the buyer's fee, so
+/// `verify` demands only of later orders that a full refund leaves no fee.
+struct upgrade_noticed {
+  instant at;
+};
+using event =
+    std::variant<settings_followed, months_added, closing_started, ledger_page_read, ledger_read,
+                 charges_sent, documents_counted, month_closed, upgrade_noticed>;
 RESALEHUB_DESCRIBE(settings_followed, settings, month)
 RESALEHUB_DESCRIBE(months_added, from, until)
 RESALEHUB_DESCRIBE(closing_started, month)
@@ -120,6 +128,7 @@ RESALEHUB_DESCRIBE(ledger_page_read, cursor, sale)
 RESALEHUB_DESCRIBE(charges_sent, cursor, has_more, unfinished, customers)
 RESALEHUB_DESCRIBE(documents_counted, customer, totals)
 RESALEHUB_DESCRIBE(month_closed, at)
+RESALEHUB_DESCRIBE(upgrade_noticed, at)
 
 // -- queries of staff -----------------------------------------------------------------------------
 

@@ -1,5 +1,7 @@
 #include "actors/accounting/invoice_series.hpp"
 
+#include <algorithm>
+
 #include "actors/accounting/billing.hpp"
 #include "actors/accounting/months.hpp"
 #include "actors/entity/row_key.hpp"
@@ -21,6 +23,7 @@ void apply_event(state& s, const requested& e) {
 }
 void apply_event(state& s, const issued& e) {
   s.pending.reset();
+  if (e.adds_up && !s.rounded_alone) s.rounded_alone = s.documents.size();
   s.documents.insert(s.documents.end(), e.documents.begin(), e.documents.end());
 }
 
@@ -66,22 +69,42 @@ invoice start_document(const state& s, const accounting::fee_charge& first, std:
   return made;
 }
 
+/// Keeps the VAT that stays invoiced for a fee between 0 and what stays of the fee. So the credit
+/// note for the rest of a fee takes exactly the net and the VAT that are left.
+void fit_to_earlier_documents(accounting::taxed_amount& amount, const state& s,
+                              const accounting::fee_charge& charge) {
+  accounting::taxed_amount left = amount;
+  for (const auto& earlier : s.documents)
+    for (const auto& line : earlier.lines)
+      if (earlier.supplied_in == charge.supplied_in && line.fee == charge.fee &&
+          line.amount.gross.currency == charge.currency)
+        accounting::add_amount(left, line.amount);
+  if (left.gross.amount < 0) return;
+  const auto excess =
+      left.vat.amount - std::clamp<std::int64_t>(left.vat.amount, 0, left.gross.amount);
+  amount.vat.amount -= excess;
+  amount.net.amount += excess;
+}
+
 /// Makes one document for each month of supply and currency.
-std::vector<invoice> make_documents(const state& s, const user::customer& customer, instant now) {
-  std::vector<invoice> made;
+issued make_documents(const state& s, const user::customer& customer, const context& ctx) {
+  issued e;
+  if (ctx.format >= 8) e.adds_up = true;
+  auto& made = e.documents;
   for (const auto& charge : s.pending->charges) {
     if (made.empty() || made.back().supplied_in != charge.supplied_in ||
         made.back().total.gross.currency != charge.currency)
       made.push_back(
-          start_document(s, charge, s.documents.size() + made.size() + 1, customer, now));
+          start_document(s, charge, s.documents.size() + made.size() + 1, customer, ctx.now));
     auto& one = made.back();
-    const auto amount = accounting::split_vat({charge.amount, charge.currency}, one.vat_bp);
+    auto amount = accounting::split_vat({charge.amount, charge.currency}, one.vat_bp);
+    if (e.adds_up) fit_to_earlier_documents(amount, s, charge);
     one.lines.push_back({.fee = charge.fee, .count = charge.count, .amount = amount});
     accounting::add_amount(one.total, amount);
     one.kind = one.total.gross.amount < 0 ? accounting::invoice_kind::credit_note
                                           : accounting::invoice_kind::invoice;
   }
-  return made;
+  return e;
 }
 
 result<decision<event>> handle(const state& s, const issue& c, const context& ctx) {
@@ -101,7 +124,7 @@ result<decision<event>> handle(const state& s, const receive_answer& c, const co
   // A deleted account has no name any more.
   if ((c.refused || !unpack(c.value, customer)) && !s.documents.empty())
     customer = s.documents.back().customer.unmarked();
-  const issued e{make_documents(s, customer, ctx.now)};
+  const auto e = make_documents(s, customer, ctx);
   billing::report_issued report{.month = c.tag, .totals = {}};
   for (const auto& one : e.documents) {
     const bool is_credit = one.kind == accounting::invoice_kind::credit_note;

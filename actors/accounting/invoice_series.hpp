@@ -39,8 +39,10 @@ struct state {
   std::optional<issue> pending;
   std::vector<accounting::invoice> documents;  ///< oldest first; a few for each month
   std::uint64_t version = 0;
+  /// The number of documents that were issued before corrections had to add up to their invoice.
+  since_format<8, std::uint64_t> rounded_alone = {};
 };
-RESALEHUB_DESCRIBE(state, person, series, pending, documents, version)
+RESALEHUB_DESCRIBE(state, person, series, pending, documents, version, rounded_alone)
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -51,10 +53,11 @@ struct requested {
 };
 struct issued {
   std::vector<accounting::invoice> documents;
+  since_format<8, bool> adds_up = {};  ///< no correction takes back more VAT than is left
 };
 using event = std::variant<requested, issued>;
 RESALEHUB_DESCRIBE(requested, person, wanted)
-RESALEHUB_DESCRIBE(issued, documents)
+RESALEHUB_DESCRIBE(issued, documents, adds_up)
 
 // -- queries --------------------------------------------------------------------------------------
 

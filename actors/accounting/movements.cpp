@@ -16,7 +16,10 @@ constexpr std::uint32_t source_page_rows = 200;
 
 movement_kind kind_of_adjustment(const ledger::sale_change& change) {
   const auto price = change.paid + change.marketplace_discount;
-  if (price == 0) return movement_kind::postage;
+  // A refund that pays only for the buyer's return label moves no money of the payment.
+  if (price == 0)
+    return change.fees < 0 && change.seller_balance < 0 ? movement_kind::refund
+                                                        : movement_kind::postage;
   return price < 0 ? movement_kind::refund : movement_kind::refund_reversed;
 }
 
@@ -112,7 +115,24 @@ void movement_reader::add_list_page(const std::vector<listed_row>& rows) {
 void movement_reader::add_transaction(open_source& source, const ledger::transaction& posted,
                                       std::vector<movement>& found) {
   if (posted.reason == ledger::reason::sale) source.names_buyer_fee = posted.buyer_fee.has_value();
-  const auto one = movement_of(posted, source.names_buyer_fee);
+  auto one = movement_of(posted, source.names_buyer_fee);
+  if (!order_id::has_same_kind(posted.source)) return add_movement(source, one, found);
+  // An order takes more than its earning only for a label, so that part of a refund is postage.
+  const auto debt = [&] { return std::min<std::int64_t>(source.earned, 0); };
+  auto postage = one;
+  postage.kind = movement_kind::postage;
+  postage.commission = 0;
+  postage.amount = -debt();
+  source.earned += one.amount;
+  postage.amount += debt();
+  if (one.kind == movement_kind::postage) return add_movement(source, one, found);
+  one.amount -= postage.amount;
+  add_movement(source, one, found);
+  add_movement(source, postage, found);
+}
+
+void movement_reader::add_movement(open_source& source, const movement& one,
+                                   std::vector<movement>& found) {
   if (one.at >= to_ || (one.amount == 0 && one.commission == 0)) return;
   if (one.at < from_) {
     opening_[one.currency] += one.amount;

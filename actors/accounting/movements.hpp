@@ -60,6 +60,7 @@ class movement_reader {
   struct open_source {
     scan next;
     bool names_buyer_fee = false;
+    std::int64_t earned = 0;              ///< the sum of an order's movements so far
     std::optional<movement> clicks = {};  ///< of the latest day
   };
 
@@ -67,6 +68,7 @@ class movement_reader {
   void add_list_page(const std::vector<listed_row>& rows);
   void add_transaction(open_source& source, const ledger::transaction& posted,
                        std::vector<movement>& found);
+  void add_movement(open_source& source, const movement& one, std::vector<movement>& found);
 
   instant from_;
   instant to_;

@@ -10,6 +10,8 @@
 
 #include "actors/entity/ids.hpp"
 #include "base/described.hpp"
+#include "base/time.hpp"
+#include "base/type_traits.hpp"
 
 namespace resalehub {
 
@@ -34,6 +36,7 @@ struct access_rights {
   bool is_suspended = false;
   std::vector<std::string> scopes = {};       ///< of an API key, such as "listings:read"
   std::optional<staff_session> support = {};  ///< set if support acts as the user with this key
+  since_format<8, instant> factor_proved_at = {};  ///< when the session last proved a second factor
 
   bool is_api_key() const { return !scopes.empty(); }
   /// An administrator has every role.
@@ -43,7 +46,7 @@ struct access_rights {
     });
   }
 };
-RESALEHUB_DESCRIBE(access_rights, roles, is_suspended, scopes, support)
+RESALEHUB_DESCRIBE(access_rights, roles, is_suspended, scopes, support, factor_proved_at)
 
 /// Reports that an account was suspended, banned or reinstated. Receivers use it as a command with
 /// an empty reply, and store it as an event. Deliveries are not ordered: the highest number counts.

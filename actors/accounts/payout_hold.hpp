@@ -8,7 +8,7 @@
 
 namespace resalehub::balance {
 
-/// The command with which a user entity delays all payouts of its balance. The reply is empty.
+/// The command with which a user or their payout account delays all payouts. The reply is empty.
 struct hold {
   instant until;
 };

@@ -1,4 +1,5 @@
 #include "actors/accounts/staff_alert_rules.hpp"
+#include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/ports/index_rows.hpp"
 
@@ -7,21 +8,41 @@ namespace {
 
 constexpr std::uint32_t alerts_per_page = 100;
 
-}  // namespace
-
-// -- the entity that has the work -----------------------------------------------------------------
-
-call_port find_staff(alert_topic topic, std::string after) {
+/// The tag is the name of the topic. For a change, a space and its detail follow.
+call_port read_staff(std::string tag, std::string after) {
   return read_index_rows({.index = std::string{staff_index},
                           .slot = 0,
                           .after = std::move(after),
                           .limit = alerts_per_page,
                           .reads_all_slots = true},
-                         std::string{name_of(topic)});
+                         std::move(tag));
+}
+
+alert alert_of_change(const state& s, alert_topic topic, const std::string& detail) {
+  return {.topic = topic, .subject = s.id, .deadline = {}, .detail = detail};
+}
+
+event_name<change_alert_data> event_of_change(alert_topic topic) {
+  switch (topic) {
+    case alert_topic::settings_changed: return change_alert_events["staff.settings_changed"];
+    case alert_topic::legal_page_published:
+      return change_alert_events["staff.legal_page_published"];
+    case alert_topic::coupon_changed: return change_alert_events["staff.coupon_changed"];
+    case alert_topic::data_exported: return change_alert_events["staff.data_exported"];
+    default: return change_alert_events["staff.second_factor_reset"];
+  }
+}
+
+}  // namespace
+
+// -- the entity that has the work -----------------------------------------------------------------
+
+call_port find_staff(alert_topic topic, std::string after) {
+  return read_staff(std::string{name_of(topic)}, std::move(after));
 }
 
 std::optional<alert_topic> alert_topic_of(const receive_answer& answer) {
-  return enum_from_name<alert_topic>(answer.tag);
+  return enum_from_name<alert_topic>(std::string_view{answer.tag}.substr(0, answer.tag.find(' ')));
 }
 
 void alert_staff(const receive_answer& page, const alert& news, std::vector<effect>& effects,
@@ -31,16 +52,33 @@ void alert_staff(const receive_answer& page, const alert& news, std::vector<effe
   for (const auto& row : rows)
     if (const auto id = row_key::id_at_end<user_id>(row.first); id && *id != except)
       effects.emplace_back(send_to<std::variant<alert>>(*id, news));
-  if (rows.size() == alerts_per_page)
-    effects.emplace_back(find_staff(news.topic, rows.back().first));
+  if (rows.size() == alerts_per_page) effects.emplace_back(read_staff(page.tag, rows.back().first));
 }
 
 // -- the account ----------------------------------------------------------------------------------
 
-result<decision<event>> handle(const state& s, const alert& c, const context&) {
+result<decision<event>> handle(const state& s, const alert& c, const context& ctx) {
+  if (ctx.is_from(sent_by::person) && ctx.caller != c.subject) return entity_not_found();
   decision<event> d{.reply = empty_reply()};
-  if (access_rights{.roles = s.access.privileges.roles}.has_role(staff_role::support))
+  const auto needed = c.detail ? staff_role::administrator : staff_role::support;
+  if (access_rights{.roles = s.access.privileges.roles}.has_role(needed))
     d.events.emplace_back(alerted{c});
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const report_change& c, const context&) {
+  decision<event> d{.reply = empty_reply(),
+                    .effects = {read_staff(std::string{name_of(c.topic)} + ' ' + c.detail, {})}};
+  if (access_rights{.roles = s.access.privileges.roles}.has_role(staff_role::administrator))
+    d.events.emplace_back(alerted{alert_of_change(s, c.topic, c.detail)});
+  return d;
+}
+
+decision<event> alert_administrators(const state& s, alert_topic topic,
+                                     const receive_answer& page) {
+  decision<event> d;
+  alert_staff(page, alert_of_change(s, topic, page.tag.substr(page.tag.find(' ') + 1)), d.effects,
+              s.id);
   return d;
 }
 
@@ -48,6 +86,11 @@ void add_alert_events(const state& s, const event& e, feed_writer& feed) {
   const auto* added = std::get_if<alerted>(&e);
   if (added == nullptr) return;
   const auto& news = added->alert;
+  if (news.detail) {
+    feed.add(event_of_change(news.topic),
+             {.person_id = user_id{news.subject}, .title = *news.detail}, {s.id});
+    return;
+  }
   if (news.topic == alert_topic::approval_requested) {
     feed.add(approval_alert_events["staff.approval_requested"],
              {.approval_id = approval_id{news.subject}, .deadline_at = news.deadline}, {s.id});

@@ -1,7 +1,8 @@
 #pragma once
-/// Notifies support that work is waiting. The entity that has the work reads the index of the staff
-/// and sends an `alert` to each account. The account knows its roles, and turns the alert into a
-/// public event of its own. Values and pure functions, any thread.
+/// Notifies support that work is waiting, and administrators of a change. The entity that has the
+/// news reads the index of the staff and sends an `alert` to each account. The account knows its
+/// roles, and turns the alert into a public event of its own. Values and pure functions, any
+/// thread.
 
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
@@ -9,19 +10,30 @@
 
 namespace resalehub::user {
 
-BOOST_DEFINE_ENUM_CLASS(alert_topic, dispute_escalated, dispute_answered, approval_requested)
+BOOST_DEFINE_ENUM_CLASS(alert_topic, dispute_escalated, dispute_answered, approval_requested,
+                        settings_changed, legal_page_published, coupon_changed, data_exported,
+                        second_factor_reset)
 
-/// A command with an empty reply. An account without the role `support` ignores it.
+/// A command with an empty reply. An account ignores it unless it has the role `support`, or for a
+/// change the role `administrator`.
 struct alert {
   alert_topic topic;
-  entity_id subject;  ///< the dispute or the approval
+  entity_id subject;  ///< the dispute, the approval, or the account that reports a change
   instant deadline;
-  std::optional<money> amount = {};  ///< in dispute
+  std::optional<money> amount = {};          ///< in dispute
+  since_format<8, std::string> detail = {};  ///< set exactly for a change
+};
+/// Sent by the gateway to the account of the member of staff who has made a change.
+struct report_change {
+  alert_topic topic;
+  std::string detail;  ///< names the parts of the settings, the page, the coupon or the file
+  static constexpr std::uint32_t since_format = 8;
 };
 struct alerted {
   user::alert alert;
 };
-RESALEHUB_DESCRIBE(alert, topic, subject, deadline, amount)
+RESALEHUB_DESCRIBE(alert, topic, subject, deadline, amount, detail)
+RESALEHUB_DESCRIBE(report_change, topic, detail)
 RESALEHUB_DESCRIBE(alerted, alert)
 
 /// Reads a page of the staff, from data format 7 on. Pass the answer to `alert_staff`.

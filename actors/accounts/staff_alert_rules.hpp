@@ -1,5 +1,5 @@
 #pragma once
-/// The account's rules for the types of staff_alert.hpp. Only user.cpp calls them.
+/// The account's rules for the types of staff_alert.hpp. Only the user entity calls them.
 
 #include "actors/accounts/user.hpp"
 #include "actors/entity/feed.hpp"
@@ -15,6 +15,11 @@ struct approval_alert_data {
   resalehub::approval_id approval_id;
   instant deadline_at;
 };
+struct change_alert_data {
+  user_id person_id;
+  std::string title;
+};
+RESALEHUB_DESCRIBE(change_alert_data, person_id, title)
 RESALEHUB_DESCRIBE(dispute_alert_data, dispute_id, amount, deadline_at)
 RESALEHUB_DESCRIBE(approval_alert_data, approval_id, deadline_at)
 
@@ -25,8 +30,22 @@ inline constexpr auto dispute_alert_events = make_event_types<dispute_alert_data
 inline constexpr auto approval_alert_events = make_event_types<approval_alert_data>({
     {"staff.approval_requested", "For support: the request of a colleague waits for approval."},
 });
+inline constexpr auto change_alert_events = make_event_types<change_alert_data>(
+    {
+        {"staff.settings_changed", "For administrators: a person changed the settings in `title`."},
+        {"staff.legal_page_published", "For administrators: a person published a legal page."},
+        {"staff.coupon_changed",
+         "For administrators: a person made or disabled a market's coupon."},
+        {"staff.data_exported", "For administrators: a person downloaded the file in `title`."},
+        {"staff.second_factor_reset",
+         "For administrators: the second factor of a person was reset."},
+    },
+    R"({"title": "/fees"})");
 
 result<decision<event>> handle(const state& s, const alert& c, const context& ctx);
+result<decision<event>> handle(const state& s, const report_change& c, const context& ctx);
+/// Sends a change of this account to one page of the staff.
+decision<event> alert_administrators(const state& s, alert_topic topic, const receive_answer& page);
 inline void apply_event(state&, const alerted&) {}
 void add_alert_events(const state& s, const event& e, feed_writer& feed);
 

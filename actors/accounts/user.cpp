@@ -7,6 +7,7 @@
 #include "actors/accounts/staff_alert_rules.hpp"
 #include "actors/accounts/user_access_rules.hpp"
 #include "actors/accounts/user_adoption.hpp"
+#include "actors/accounts/user_factor_rules.hpp"
 #include "actors/accounts/user_name.hpp"
 #include "actors/accounts/user_seller.hpp"
 #include "actors/accounts/user_sign_in_rules.hpp"
@@ -104,8 +105,9 @@ decision_result handle(const state& s, const sign_up& c, const context& ctx) {
                                                 email_claim::claim{s.version}, tag)}};
 }
 
-/// Handles the answer of the entity email_claim.
+/// Handles the answer of the entity email_claim, or a page of the staff.
 decision_result handle(const state& s, const receive_answer& c, const context& ctx) {
+  if (const auto topic = alert_topic_of(c)) return alert_administrators(s, *topic, c);
   if (s.sign_in.pending && c.tag == to_text(s.sign_in.pending->claim))
     return finish_claim(s, c, ctx);
   if (s.phase != phase::registering || c.tag != s.waiting.tag)  // a repeated or outdated answer
@@ -163,9 +165,11 @@ decision_result handle(const state& s, const refresh& c, const context& ctx) {
   if (found == s.sessions.end() || c.generation > found->second.generation)
     return session_ended_problem();
   const auto& current = found->second;
+  // The gateway refuses a token that is older than its session, and a new leader's clock may lag.
+  const auto at = std::max(ctx.now, current.started_at);
   if (c.generation == current.generation)
     return reply_with_session_grant(
-        s, {session_refreshed{.session = c.session, .at = ctx.now, .device = c.device}}, c.session);
+        s, {session_refreshed{.session = c.session, .at = at, .device = c.device}}, c.session);
   if (c.generation + 1 == current.generation &&
       ctx.now < current.refreshed_at + refresh_repeat_time)
     return reply_with_session_grant(s, {}, c.session);
@@ -228,7 +232,9 @@ decision_result handle(const state& s, const change_password& c, const context& 
     if (number != c.session) ended.sessions.push_back(number);
   password_changed e{.password_hash = c.password_hash, .session = c.session};
   if (c.device) e.device = *c.device;
+  if (c.keeps_staff_factors && has_staff_factor(s)) e.keeps_factors = true;
   decision<event> d{.events = {e}, .reply = {.content = reply_value{ended}}};
+  if (!e.keeps_factors) remove_factors(s, d);
   remove_other_access(s, c.payout_hold_ms, ctx, d);
   return d;
 }
@@ -301,14 +307,15 @@ static result<decision<event>> handle(const state&, const note_export&, const co
 RESALEHUB_SENDERS(
     sent<open_seller, open_cart, edit, change_password, save_address, remove_address, set_avatar,
          create_key, edit_key, rotate_key, revoke_key, set_identifier, remove_identifier,
-         prove_identity, set_two_steps, add_passkey, remove_passkey, declare_kind>{sent_by::person},
-    sent<alert>{sent_by::entity<dispute_id, approval_id>},
+         prove_identity, set_two_steps, add_passkey, remove_passkey, declare_kind, add_app,
+         remove_app, prove_app_code, prove_passkey>{sent_by::person},
+    sent<alert>{sent_by::entity<dispute_id, approval_id> | sent_by::person},
     sent<name_customer>{sent_by::entity<invoice_series_id>},
-    sent<sign_up, open_session, refresh, use_ticket, note_key_use, reset_password, rehash_password>{
-        sent_by::gateway},
+    sent<sign_up, open_session, refresh, use_ticket, note_key_use, reset_password, rehash_password,
+         allow_enrolment, report_change>{sent_by::gateway},
     sent<end_session>{sent_by::person | sent_by::gateway},
     sent<adopt, adopt_deleted, adopt_into, adopt_seller>{sent_by::operator_},
-    sent<set_roles>{sent_by::staff_or_operator},
+    sent<set_roles, reset_factors>{sent_by::staff_or_operator},
     sent<set_standing>{sent_by::staff_or_operator |
                        sent_by::entity<moderation::case_id, restriction::restriction_id>},
     sent<open_support_access, note_export>{sent_by::staff},
@@ -447,6 +454,8 @@ constexpr auto user_events = make_event_types<event_data>({
     {"user.api_key_created", "A person created an API key."},
     {"user.accessed_by_support", "Support began to act as a person."},
     {"seller.activated", "A person opened their seller account."},
+    {"user.second_factor_kept", "A member of staff kept their second factor with a new password."},
+    {"user.second_factor_guessed", "Somebody entered several wrong codes for a person's app."},
 });
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
@@ -458,8 +467,15 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   if (std::holds_alternative<password_changed>(e)) add(user_events["user.password_changed"]);
   if (std::holds_alternative<password_reset>(e)) add(user_events["user.password_reset"]);
   if (std::holds_alternative<email_verified>(e)) add(user_events["user.verified"]);
-  if (std::holds_alternative<identifier_changed>(e) || std::holds_alternative<two_steps_set>(e) ||
-      std::holds_alternative<passkey_added>(e) || std::holds_alternative<passkey_removed>(e))
+  const auto* changed = std::get_if<password_changed>(&e);
+  const auto* reset = std::get_if<password_reset>(&e);
+  if ((changed && changed->keeps_factors) || (reset && reset->keeps_factors))
+    add(user_events["user.second_factor_kept"]);
+  if (is_one_of<app_code_refused>(e) && s.sign_in.app &&
+      s.sign_in.app->failures == app_failures_without_wait)
+    add(user_events["user.second_factor_guessed"]);
+  if (is_one_of<identifier_changed, two_steps_set, passkey_added, passkey_removed, app_added,
+                app_removed, factors_reset>(e))
     add(user_events["user.sign_in_changed"]);
   if (std::holds_alternative<seller_opened>(e)) add(user_events["seller.activated"]);
   if (const auto* set = std::get_if<standing_set>(&e)) {
@@ -483,14 +499,15 @@ std::vector<user_id> data_owners(const state&) { return {}; }
 static const retention_rule retention{
     .time = &retention_times::sign_ins,
     .events = event_names<session_opened, session_refreshed, session_ended, session_revoked,
-                          identity_proved, passkey_used, key_used, cart_opened, alerted>()};
+                          identity_proved, passkey_used, key_used, cart_opened, alerted,
+                          app_code_used, app_code_refused, factor_proved>()};
 /// Defined in user_queries.cpp.
 result<reply_value> ask(const state& s, const query& q, const context& ctx);
 
 RESALEHUB_ENTITY_KIND("user", .transitions = table.describe(),
                       .event_types = describe_events(user_events, dispute_alert_events,
-                                                     approval_alert_events),
-                      .hidden = {"password_hash"},
+                                                     approval_alert_events, change_alert_events),
+                      .hidden = {"password_hash", "app_seed"},
                       .personal_data = personal_data_use::exported_view, .retention = &retention,
                       .indexes = {staff_list::rule,
                                   {"restricted", row_slot::id_ends_key},

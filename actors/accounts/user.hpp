@@ -16,6 +16,7 @@
 #include "actors/accounts/seller_kind.hpp"
 #include "actors/accounts/staff_alert.hpp"
 #include "actors/accounts/user_access.hpp"
+#include "actors/accounts/user_factor.hpp"
 #include "actors/accounts/user_sign_in.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
@@ -148,8 +149,11 @@ struct session {
   instant refreshed_at;
   personal<std::string> user_agent;
   instant proved_at = {};  ///< time of the last proof of identity; 1970 if there was none
+  since_format<8, instant> factor_proved_at = {};
+  since_format<8, instant> enrolment_allowed_at = {};
 };
-RESALEHUB_DESCRIBE(session, generation, started_at, refreshed_at, user_agent, proved_at)
+RESALEHUB_DESCRIBE(session, generation, started_at, refreshed_at, user_agent, proved_at,
+                   factor_proved_at, enrolment_allowed_at)
 
 /// The `sign_up` or `adopt` request whose reply waits until the e-mail address is claimed.
 struct deferred_request {
@@ -298,6 +302,7 @@ struct change_password {
   std::uint64_t session;
   std::optional<std::uint64_t> device = {};  ///< the caller's; see `client`
   milliseconds payout_hold_ms = {};
+  since_format<8, bool> keeps_staff_factors = {};  ///< see `reset_password`
 };
 /// Sent by the user to choose or remove the profile picture.
 struct set_avatar {
@@ -333,7 +338,8 @@ RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in, name
 RESALEHUB_DESCRIBE(open_session, client, merge, evidence)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)
 RESALEHUB_DESCRIBE(edit, body, name_screening)
-RESALEHUB_DESCRIBE(change_password, checked_hash, password_hash, session, device, payout_hold_ms)
+RESALEHUB_DESCRIBE(change_password, checked_hash, password_hash, session, device, payout_hold_ms,
+                   keeps_staff_factors)
 RESALEHUB_DESCRIBE(set_avatar, image)
 RESALEHUB_DESCRIBE(declare_kind, body)
 RESALEHUB_DESCRIBE(save_address, id, address)
@@ -384,6 +390,7 @@ struct password_changed {
   personal<std::string> password_hash;
   std::uint64_t session;  ///< the session that changed the password; all other sessions end
   std::optional<personal<std::uint64_t>> device = {};  ///< if set, all other devices are forgotten
+  since_format<8, bool> keeps_factors = {};            ///< see `password_reset`
   static constexpr bool changes_access = true;
   static constexpr std::string_view audit_action = "user.password_changed";
 };
@@ -429,11 +436,12 @@ struct merged {
 };
 struct seller_adopted {};
 using event = boost::mp11::mp_push_front<
-    sign_in_event, registration_started, registered, registration_refused, session_opened,
-    session_refreshed, session_ended, session_revoked, seller_opened, cart_opened, cart_closed,
-    edited, password_changed, address_saved, address_removed, avatar_set, roles_set, standing_set,
-    key_saved, key_revoked, key_used, review_counted, anonymized, name_moderated, alerted,
-    kind_declared, adopted, adoption_completed, adopted_as_deleted, merged, seller_adopted>;
+    boost::mp11::mp_append<sign_in_event, factor_event>, registration_started, registered,
+    registration_refused, session_opened, session_refreshed, session_ended, session_revoked,
+    seller_opened, cart_opened, cart_closed, edited, password_changed, address_saved,
+    address_removed, avatar_set, roles_set, standing_set, key_saved, key_revoked, key_used,
+    review_counted, anonymized, name_moderated, alerted, kind_declared, adopted, adoption_completed,
+    adopted_as_deleted, merged, seller_adopted>;
 RESALEHUB_DESCRIBE(adopted, id, account, waiting, first_version)
 RESALEHUB_DESCRIBE(adopted_as_deleted, id)
 RESALEHUB_DESCRIBE(merged, into)
@@ -443,7 +451,7 @@ RESALEHUB_DESCRIBE(registered, at)
 RESALEHUB_DESCRIBE(session_opened, session, at, client, is_proof)
 RESALEHUB_DESCRIBE(session_refreshed, session, at, device)
 RESALEHUB_DESCRIBE(edited, changes)
-RESALEHUB_DESCRIBE(password_changed, password_hash, session, device)
+RESALEHUB_DESCRIBE(password_changed, password_hash, session, device, keeps_factors)
 RESALEHUB_DESCRIBE(name_moderated, standing)
 RESALEHUB_DESCRIBE(avatar_set, image)
 RESALEHUB_DESCRIBE(address_saved, id, address)
@@ -553,6 +561,9 @@ struct credentials {
   sign_in_state sign_in = {};
   std::string locale = {};
   instant proved_at = {};  ///< of the session in the query
+  bool has_role = false;
+  since_format<8, instant> factor_proved_at = {};  ///< like the next one: of that session
+  since_format<8, instant> enrolment_allowed_at = {};
 };
 struct ended_sessions {
   std::vector<std::uint64_t> sessions;
@@ -563,6 +574,8 @@ struct session_validity {
   access_rights rights = {};
   std::optional<instant> expires_at = {};
   bool is_last_use_outdated = false;  ///< the gateway should send `note_key_use`
+  /// When the session or key was made. A restore can give its number to another one.
+  since_format<8, instant> created_at = {};
 };
 /// Says whether a user may sell. The gateway passes this status on in `listing::create`.
 struct seller_status {
@@ -593,28 +606,30 @@ RESALEHUB_DESCRIBE(seller_view, status, user_id)
 RESALEHUB_DESCRIBE(ended_sessions, sessions)
 RESALEHUB_DESCRIBE(session_grant, user_json, user_id, session, generation, issued_at, user)
 RESALEHUB_DESCRIBE(credentials, user_id, email, password_hash, is_known_device, sign_in, locale,
-                   proved_at)
-RESALEHUB_DESCRIBE(session_validity, alive, generation, rights, expires_at, is_last_use_outdated)
+                   proved_at, has_role, factor_proved_at, enrolment_allowed_at)
+RESALEHUB_DESCRIBE(session_validity, alive, generation, rights, expires_at, is_last_use_outdated,
+                   created_at)
 RESALEHUB_DESCRIBE(seller_status, user_id, is_seller)
 RESALEHUB_DESCRIBE(open_cart_response, cart_id, created)
 
 RESALEHUB_PROTOCOL(
     user_id, view,
-    command_list<client_reply<view, edit, set_avatar, set_roles, set_standing, set_identifier,
-                              prove_identity>,
-                 client_reply<seller_view, open_seller>, client_reply<address_view, save_address>,
-                 client_reply<seller_declaration, declare_kind>,
-                 internal_reply<customer, name_customer>, client_reply<passkey_view, add_passkey>,
-                 client_reply<key_summary, edit_key>,
-                 internal_reply<session_grant, sign_up, open_session, refresh>,
-                 internal_reply<key_grant, create_key, rotate_key, open_support_access>,
-                 internal_reply<open_cart_response, open_cart>,
-                 internal_reply<ended_sessions, change_password>,
-                 no_reply<end_session, close_cart, receive_answer, use_ticket, remove_address,
-                          merge_guest_cart, revoke_key, note_key_use, count_review, erase_person,
-                          moderation::verdict, check_standing, remove_identifier, set_two_steps,
-                          remove_passkey, reset_password, rehash_password, note_export, alert,
-                          adopt, adopt_deleted, adopt_into, adopt_seller, adopt_cart>>,
+    command_list<
+        client_reply<view, edit, set_avatar, set_roles, set_standing, set_identifier,
+                     prove_identity>,
+        client_reply<seller_view, open_seller>, client_reply<address_view, save_address>,
+        client_reply<seller_declaration, declare_kind>, internal_reply<customer, name_customer>,
+        client_reply<passkey_view, add_passkey>, client_reply<key_summary, edit_key>,
+        internal_reply<session_grant, sign_up, open_session, refresh>,
+        internal_reply<key_grant, create_key, rotate_key, open_support_access>,
+        internal_reply<open_cart_response, open_cart>,
+        internal_reply<ended_sessions, change_password>,
+        no_reply<end_session, close_cart, receive_answer, use_ticket, remove_address,
+                 merge_guest_cart, revoke_key, note_key_use, count_review, erase_person,
+                 moderation::verdict, check_standing, remove_identifier, set_two_steps,
+                 remove_passkey, reset_password, rehash_password, note_export, alert, adopt,
+                 adopt_deleted, adopt_into, adopt_seller, adopt_cart, add_app, remove_app,
+                 prove_app_code, prove_passkey, reset_factors, allow_enrolment, report_change>>,
     query_list<
         client_reply<view, read, read_as_staff>, client_reply<public_profile, read_public_profile>,
         client_reply<session_list, list_sessions>, client_reply<address_list, list_addresses>,

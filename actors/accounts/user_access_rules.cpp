@@ -227,6 +227,8 @@ result<reply_value> answer_query(const state& s, const read_session& q, const co
     out.alive = true;
     out.generation = own->second.generation;
     out.rights.roles = s.access.privileges.roles;
+    out.rights.factor_proved_at = own->second.factor_proved_at;
+    out.created_at = own->second.started_at;
   } else if (const auto found = s.access.api_keys.find(q.session);
              found != s.access.api_keys.end()) {
     const auto& key = found->second;
@@ -234,6 +236,7 @@ result<reply_value> answer_query(const state& s, const read_session& q, const co
     out.alive = !out.expires_at || ctx.now < *out.expires_at;
     out.rights.scopes = key.scopes;
     out.rights.support = key.support;
+    out.created_at = key.created_at;
     out.is_last_use_outdated = is_last_use_outdated(key, ctx.now);
   }
   return reply_value{out};

@@ -20,13 +20,18 @@ result<reply_value> answer_query(const state& s, const read_credentials& q, cons
   if (!ctx.is_from(sent_by::gateway)) return entity_not_found();
   const bool is_known = std::find(s.devices.begin(), s.devices.end(), q.device) != s.devices.end();
   const auto own = s.sessions.find(q.session);
-  const credentials found{.user_id = s.id,
-                          .email = s.profile.email.value,
-                          .password_hash = s.password_hash,
-                          .is_known_device = is_known,
-                          .sign_in = s.sign_in,
-                          .locale = s.profile.locale.value_or("").value,
-                          .proved_at = own != s.sessions.end() ? own->second.proved_at : instant{}};
+  credentials found{.user_id = s.id,
+                    .email = s.profile.email.value,
+                    .password_hash = s.password_hash,
+                    .is_known_device = is_known,
+                    .sign_in = s.sign_in,
+                    .locale = s.profile.locale.value_or("").value,
+                    .has_role = !s.access.privileges.roles.empty()};
+  if (own != s.sessions.end()) {
+    found.proved_at = own->second.proved_at;
+    found.factor_proved_at = own->second.factor_proved_at;
+    found.enrolment_allowed_at = own->second.enrolment_allowed_at;
+  }
   return reply_value{found};
 }
 result<reply_value> answer_query(const state& s, const read_as_staff&, const context& ctx) {

@@ -53,6 +53,16 @@ struct claim_started {
 };
 RESALEHUB_DESCRIBE(claim_started, change, claim, request)
 
+struct authenticator_app {
+  /// The gateway derives the app's key and the recovery codes from it and the cluster's secret.
+  personal<std::uint64_t> app_seed;
+  std::int64_t last_step = 0;  ///< of the last accepted code; only later ones are accepted
+  std::vector<std::uint32_t> used_recovery_codes = {};
+  std::uint32_t failures = 0;  ///< wrong codes since the last right one
+  instant failed_at = {};
+};
+RESALEHUB_DESCRIBE(authenticator_app, app_seed, last_step, used_recovery_codes, failures, failed_at)
+
 struct sign_in_state {
   /// Increased whenever the account's credentials change.
   std::uint64_t epoch = 0;
@@ -62,9 +72,13 @@ struct sign_in_state {
   std::optional<personal<std::string>> provider = {};  ///< hash of an OpenID issuer and subject
   std::vector<passkey> passkeys = {};
   std::optional<claim_started> pending = {};
+  since_format<8, authenticator_app> app = {};
+  since_format<8, std::uint64_t> enrolment_link = {};  ///< see `reset_factors`; empty once used
 };
 RESALEHUB_DESCRIBE(sign_in_state, epoch, is_email_verified, has_two_steps, phone, provider,
-                   passkeys, pending)
+                   passkeys, pending, app, enrolment_link)
+
+inline bool has_second_factor(const sign_in_state& s) { return s.app || !s.passkeys.empty(); }
 
 /// Returns true for an account that was imported without a password and has not had one since. Any
 /// other account starts with a password or a provider, and raises the epoch when it loses that.
@@ -115,6 +129,7 @@ struct reset_password {
   std::string email;
   std::string password_hash;
   milliseconds payout_hold_ms = {};
+  since_format<8, bool> keeps_staff_factors = {};  ///< set while staff need a second factor
 };
 /// Sent by the gateway if the password's hash has outdated parameters. The reply is empty.
 struct rehash_password {
@@ -130,7 +145,7 @@ RESALEHUB_DESCRIBE(set_two_steps, session, is_enabled)
 RESALEHUB_DESCRIBE(add_passkey, session, passkey)
 RESALEHUB_DESCRIBE(remove_passkey, session, id)
 RESALEHUB_DESCRIBE(rehash_password, epoch, password_hash)
-RESALEHUB_DESCRIBE(reset_password, email, password_hash, payout_hold_ms)
+RESALEHUB_DESCRIBE(reset_password, email, password_hash, payout_hold_ms, keeps_staff_factors)
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -172,6 +187,7 @@ struct password_reset {
   static constexpr std::string_view audit_action = "user.password_reset";
   static constexpr bool changes_access = true;
   personal<std::string> password_hash;
+  since_format<8, bool> keeps_factors = {};  ///< set if the passkeys and the app stay
 };
 struct first_password_set {
   personal<std::string> password_hash;
@@ -187,7 +203,7 @@ RESALEHUB_DESCRIBE(passkey_added, passkey)
 RESALEHUB_DESCRIBE(passkey_used, id, challenged_at, sign_count)
 RESALEHUB_DESCRIBE(passkey_removed, id)
 RESALEHUB_DESCRIBE(password_rehashed, password_hash)
-RESALEHUB_DESCRIBE(password_reset, password_hash)
+RESALEHUB_DESCRIBE(password_reset, password_hash, keeps_factors)
 RESALEHUB_DESCRIBE(first_password_set, password_hash)
 
 /// The checks that the gateway has made before it opens a session.

@@ -4,6 +4,7 @@
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/one_time_code.hpp"
 #include "actors/accounts/payout_hold.hpp"
+#include "actors/accounts/user_factor_rules.hpp"
 #include "actors/entity/refusals.hpp"
 
 namespace resalehub::user {
@@ -89,13 +90,15 @@ result<decision<event>> decide_sign_in(const state& s, const set_two_steps& c, c
   return decision<event>{.events = {two_steps_set{c.is_enabled}}};
 }
 
-result<decision<event>> decide_sign_in(const state& s, const add_passkey& c, const context&) {
+result<decision<event>> decide_sign_in(const state& s, const add_passkey& c, const context& ctx) {
   if (find_passkey(s, c.passkey.shown.id) != nullptr)
     return problem{code::already_exists, "you have this passkey already"};
   if (s.sign_in.passkeys.size() >= passkeys_max)
     return problem{code::limit_exceeded, "you have as many passkeys as you may have"};
-  return decision<event>{.events = {passkey_added{c.passkey}},
-                         .reply = {.content = reply_value{c.passkey.shown}, .created = true}};
+  decision<event> d{.events = {passkey_added{c.passkey}},
+                    .reply = {.content = reply_value{c.passkey.shown}, .created = true}};
+  note_passkey_of_staff(s, c.session, ctx, d);
+  return d;
 }
 
 result<decision<event>> decide_sign_in(const state& s, const remove_passkey& c, const context&) {
@@ -108,8 +111,10 @@ result<decision<event>> decide_sign_in(const state& s, const reset_password& c,
   if (c.email != s.profile.email.value) return one_time_code::invalid_code_problem();
   const bool is_first = awaits_first_password(s.password_hash, s.sign_in);
   decision<event> d;
+  password_reset e{c.password_hash};
+  if (c.keeps_staff_factors && has_staff_factor(s)) e.keeps_factors = true;
   if (is_first) d.events.emplace_back(first_password_set{c.password_hash});
-  else d.events.emplace_back(password_reset{c.password_hash});
+  else d.events.emplace_back(e);
   if (!s.sign_in.is_email_verified) d.events.push_back(email_verified{});
   if (is_first) return d;
   release_identifier(s, identifier::phone, ctx, d);
@@ -164,7 +169,10 @@ void apply_sign_in(state& s, const password_reset& e) {
   s.sessions.clear();
   s.devices.clear();
   s.access.api_keys.clear();
-  s.sign_in.passkeys.clear();
+  if (!e.keeps_factors) {
+    s.sign_in.passkeys.clear();
+    s.sign_in.app.reset();
+  }
   s.sign_in.phone.reset();
   s.sign_in.provider.reset();
   ++s.sign_in.epoch;
@@ -208,15 +216,19 @@ decision<event> finish_claim(const state& s, const receive_answer& c, const cont
   return d;
 }
 
+bool accepts_passkey_use(const state& s, const passkey_used& use) {
+  const auto* known = find_passkey(s, use.id);
+  if (known == nullptr || use.challenged_at <= known->shown.last_used_at) return false;
+  // A counter that does not grow reveals a cloned key. Synchronised passkeys always report 0.
+  return known->sign_count == 0 || use.sign_count > known->sign_count;
+}
+
 result<decision<event>> admit_session(const state& s, const open_session& c, const context& ctx) {
   problem refusal{code::unauthenticated, "these credentials are no longer valid"};
   if (c.evidence.epoch != s.sign_in.epoch) return refusal;
   decision<event> d;
   if (const auto& use = c.evidence.passkey) {
-    const auto* known = find_passkey(s, use->id);
-    if (known == nullptr || use->challenged_at <= known->shown.last_used_at) return refusal;
-    // A counter that does not grow reveals a cloned key. Synchronised passkeys always report 0.
-    if (known->sign_count > 0 && use->sign_count <= known->sign_count) return refusal;
+    if (!accepts_passkey_use(s, *use)) return refusal;
     d.events.push_back(*use);
   }
   d.events.push_back(session_opened{
@@ -224,12 +236,21 @@ result<decision<event>> admit_session(const state& s, const open_session& c, con
       .at = ctx.now,
       .client = c.client,
       .is_proof = c.evidence.has_code || c.evidence.passkey || !s.sign_in.is_email_verified});
+  if (c.evidence.passkey) note_passkey_of_staff(s, s.sessions_started + 1, ctx, d);
   return d;
+}
+
+bool has_staff_factor(const state& s) {
+  return !s.access.privileges.roles.empty() && has_second_factor(s.sign_in);
+}
+
+void remove_factors(const state& s, decision<event>& d) {
+  for (const auto& one : s.sign_in.passkeys) d.events.push_back(passkey_removed{one.shown.id});
+  if (s.sign_in.app) d.events.push_back(app_removed{});
 }
 
 void remove_other_access(const state& s, milliseconds payout_hold, const context& ctx,
                          decision<event>& d) {
-  for (const auto& one : s.sign_in.passkeys) d.events.push_back(passkey_removed{one.shown.id});
   for (const auto& [number, key] : s.access.api_keys)
     if (!key.support) d.events.push_back(key_revoked{number});
   for (const auto which : {identifier::phone, identifier::provider})

@@ -81,10 +81,17 @@ using draft = decision_draft<state, event, apply>;
 
 bool is_about_restriction(const notice& one) { return one.name.starts_with("restriction."); }
 
-/// The law prescribes these notices, so they reach the list and the mailbox at once, whatever the
-/// person has chosen.
+/// These reveal a stolen password of staff, whose thief can change the preferences.
+constexpr std::string_view staff_warnings[] = {
+    "staff.settings_changed",    "staff.legal_page_published", "staff.coupon_changed",
+    "staff.data_exported",       "staff.second_factor_reset",  "user.second_factor_kept",
+    "user.second_factor_guessed"};
+
+/// The law or the market's safety prescribes these notices, so they reach the list and the mailbox
+/// at once, whatever the person has chosen.
 bool is_prescribed(const notice& one) {
-  return is_about_restriction(one) || one.name == "order.withdrawal_confirmed";
+  return is_about_restriction(one) || one.name == "order.withdrawal_confirmed" ||
+         std::ranges::count(staff_warnings, one.name) > 0;
 }
 
 std::string_view topic_of(const notice& one) {

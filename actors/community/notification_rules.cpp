@@ -45,6 +45,7 @@ constexpr notification_rule rules[] = {
     {"order.completed", audience::seller, "updates", "/orders/{id}"},
     {"order.cancelled", audience::counterparty, "orders", "/orders/{id}"},
     {"order.refund_requested", audience::seller, "payments", "/orders/{id}"},
+    {"order.refund_delayed", audience::everybody, "payments", "/orders/{id}"},
     {"order.refunded_by_provider", audience::seller, "payments", "/orders/{id}"},
     {"order.refund_reversed", audience::seller, "payments", "/orders/{id}"},
     {"order.charged_back", audience::seller, "payments", "/orders/{id}"},
@@ -61,6 +62,7 @@ constexpr notification_rule rules[] = {
     {"order.return_shipped", audience::seller, "orders", "/orders/{id}"},
     {"order.returned", audience::counterparty, "orders", "/orders/{id}"},
     {"order.return_incomplete", audience::buyer, "orders", "/orders/{id}"},
+    {"order.return_undelivered", audience::everybody, "orders", "/orders/{id}"},
     {"shipment.label_created", audience::named_side, "orders", "/orders/{order_id}"},
     {"shipment.label_failed", audience::named_side, "orders", "/orders/{order_id}"},
     {"shipment.out_for_delivery", audience::counterparty, "orders", "/orders/{order_id}"},
@@ -86,6 +88,11 @@ constexpr notification_rule rules[] = {
     {"staff.dispute_escalated", audience::everybody, "disputes", "/staff/disputes/{dispute_id}"},
     {"staff.dispute_answered", audience::everybody, "disputes", "/staff/disputes/{dispute_id}"},
     {"staff.approval_requested", audience::everybody, "support", "/staff/approvals"},
+    {"staff.settings_changed", audience::everybody, "support", "/owner/history"},
+    {"staff.legal_page_published", audience::everybody, "support", "/staff/legal"},
+    {"staff.coupon_changed", audience::everybody, "support", "/staff/coupons"},
+    {"staff.data_exported", audience::everybody, "support", "/staff/audit-log"},
+    {"staff.second_factor_reset", audience::everybody, "support", "/staff/audit-log"},
     {"review.requested", audience::everybody, "reviews", "/orders/{order_id}"},
     {"review.published", audience::counterparty, "reviews", "/orders/{order_id}"},
     {"review.replied", audience::counterparty, "reviews", "/orders/{order_id}"},
@@ -127,6 +134,8 @@ constexpr notification_rule rules[] = {
     {"room.unread", audience::everybody, "chat", "/messages/{id}"},
     {"user.password_reset", audience::everybody, "account", "/account/security"},
     {"user.sign_in_changed", audience::everybody, "account", "/account/security"},
+    {"user.second_factor_kept", audience::everybody, "account", "/account/security"},
+    {"user.second_factor_guessed", audience::everybody, "account", "/account/security"},
     {"user.suspended", audience::everybody, "account", "/account"},
     {"user.banned", audience::everybody, "account", "/account"},
     {"user.reinstated", audience::everybody, "account", "/account"},
@@ -154,10 +163,11 @@ struct event_subject {
   std::optional<bool> follows_decision;
   std::optional<restriction::restriction_id> restriction_id;
   std::optional<resalehub::dispute_id> dispute_id;
+  std::optional<bool> is_pickup;
 };
 RESALEHUB_DESCRIBE(event_subject, seller_id, by, checkout_id, order_id, listing_id, saved_search_id,
                    quantity, buyer_id, author_id, expires_at, follows_decision, restriction_id,
-                   dispute_id)
+                   dispute_id, is_pickup)
 
 bool is_in_audience(audience to, const event_subject& subject, const user_id& account) {
   const bool is_seller = subject.seller_id == account;
@@ -194,6 +204,23 @@ void sum_up_pieces(messaging::notice_values& shown, std::int64_t quantity) {
 /// Returns true for the steps after which an offer waits for somebody. They also open its room.
 bool is_open_offer_step(std::string_view type) {
   return type == "offer.made" || type == "offer.countered" || type == "offer.accepted";
+}
+
+/// See `notice_fields::has_later_parts`.
+constexpr std::string_view types_with_later_parts[] = {
+    "order.return_shipped", "shipment.label_created", "refund.succeeded", "payout.cancelled"};
+
+void choose_wording(messaging::notice_values& shown, std::string_view type,
+                    const event_subject& subject) {
+  using messaging::notice_fields;
+  if (std::ranges::count(types_with_later_parts, type) > 0)
+    shown.set(&notice_fields::has_later_parts, true);
+  if (subject.is_pickup) shown.set(&notice_fields::variant, std::string{"pickup"});
+  // The deadline ends a return without any proof that it has arrived.
+  if (type == "order.returned" && subject.by == "system")
+    shown.set(&notice_fields::variant, std::string{"unconfirmed"});
+  if (type == "shipment.returned_to_sender" && subject.by == "buyer")
+    shown.set(&notice_fields::variant, std::string{"of_return"});
 }
 
 /// Adds the values that follow from the event's data.
@@ -236,6 +263,7 @@ std::optional<messaging::notice> notice_of(const feed_event& event, const user_i
   derive_values(*values, event.type, *subject, account);
   // Events are JSON before data format 7, in which an offer opens no room.
   const bool is_packed = !is_json_object(event.data);
+  if (is_packed) choose_wording(*values, event.type, *subject);
   auto link = link_of(rule->link, event, *subject);
   if (is_packed && is_open_offer_step(event.type) && subject->buyer_id && subject->listing_id)
     link = "/messages/" + to_text(room::derive_id(*subject->buyer_id, *subject->listing_id, parts));

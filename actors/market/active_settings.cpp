@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/entity/entity.hpp"
 #include "actors/market/presets.hpp"
 #include "base/text.hpp"
 
@@ -14,12 +15,15 @@ const category_field* resolved_category::find_field(std::string_view id) const {
 }
 
 active_settings::active_settings(market_settings document, std::uint64_t revision,
-                                 bool has_payments, charge_limits limits)
+                                 bool has_payments, charge_limits limits,
+                                 bool has_safeguards_by_default)
     : document_(std::move(document)),
       revision_(revision),
       has_payments_(has_payments),
       limits_(std::move(limits)),
-      palette_(derive_palette(document_.colour.value)) {
+      palette_(derive_palette(document_.colour.value)),
+      safeguards_(
+          document_.safeguards.value_or(safeguard_settings{.on = has_safeguards_by_default})) {
   add_categories(document_.categories, {});
 }
 
@@ -107,6 +111,11 @@ std::string_view active_settings::translate(const translated_line& texts,
        {(wanted ? *wanted : first).code.value, first.code.value, std::string{"en"}})
     if (const auto found = texts.find(code); found != texts.end()) return found->second.value;
   return texts.empty() ? std::string_view{} : texts.begin()->second.value;
+}
+
+const safeguard_settings* safeguards_in(const context& ctx) {
+  const bool apply = ctx.settings && ctx.settings->safeguards().on && ctx.format >= 8;
+  return apply ? &ctx.settings->safeguards() : nullptr;
 }
 
 }  // namespace resalehub::market

@@ -14,6 +14,10 @@
 #include "actors/market/palette.hpp"
 #include "actors/market/settings.hpp"
 
+namespace resalehub {
+struct context;
+}
+
 namespace resalehub::market {
 
 /// A category with what it inherits.
@@ -41,7 +45,7 @@ class active_settings {
   /// options, in a market that has never saved its settings. Without a payment provider, all
   /// categories have the way `contact`, whatever the document says.
   active_settings(market_settings document, std::uint64_t revision, bool has_payments = true,
-                  charge_limits limits = {});
+                  charge_limits limits = {}, bool has_safeguards_by_default = false);
   active_settings(const active_settings&) = delete;
   active_settings& operator=(const active_settings&) = delete;
 
@@ -65,6 +69,8 @@ class active_settings {
   const delivery_table& delivery() const;
 
   const legal_duties& duties() const { return duties_; }
+  /// Returns the document's safeguards, or else those of the option. Rules use `safeguards_in`.
+  const safeguard_settings& safeguards() const { return safeguards_; }
 
   bool allows_country(std::string_view code) const;
   bool allows_currency(const currency& unit) const;
@@ -86,8 +92,13 @@ class active_settings {
   charge_limits limits_;
   market::palette palette_;
   legal_duties duties_ = document_.duties.value_or(legal_duties{});
+  safeguard_settings safeguards_;
   std::map<std::string, resolved_category, std::less<>> categories_;
 };
+
+/// Returns the safeguards that a rule applies, or null if they are off. They wait for the gate to
+/// format 8, so a rule that applies them may store and send what that format has added.
+const safeguard_settings* safeguards_in(const context& ctx);
 
 /// Returns true if `id` is `ancestor` or one of its subcategories.
 constexpr bool is_within_category(std::string_view id, std::string_view ancestor) {

@@ -11,9 +11,11 @@
 
 #include "actors/entity/ids.hpp"
 #include "actors/market/duties.hpp"
+#include "actors/market/safeguards.hpp"
 #include "base/bounded.hpp"
 #include "base/described.hpp"
 #include "base/money.hpp"
+#include "base/type_traits.hpp"
 
 namespace resalehub::market {
 
@@ -229,9 +231,11 @@ struct market_settings {
   std::optional<delivery_table> delivery = {};
   /// Null: all are off.
   std::optional<legal_duties> duties = {};
+  /// Null: the option `safeguards.enabled` turns them on, with their defaults.
+  since_format<8, safeguard_settings> safeguards = {};
 };
 RESALEHUB_DESCRIBE(market_settings, name, slogan, colour, logo, icon, front_page, pages,
                    footer_links, languages, time_zone, countries, currency, currencies, categories,
-                   classified_days, fees, delivery, duties)
+                   classified_days, fees, delivery, duties, safeguards)
 
 }  // namespace resalehub::market

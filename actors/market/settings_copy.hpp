@@ -13,8 +13,10 @@ namespace resalehub::market {
 
 class settings_copy final : public settings_source {
  public:
-  explicit settings_copy(market_settings defaults, bool has_payments = true)
-      : defaults_(std::make_shared<const active_settings>(std::move(defaults), 0, has_payments)),
+  explicit settings_copy(market_settings defaults, bool has_payments = true,
+                         bool has_safeguards = false)
+      : defaults_(std::make_shared<const active_settings>(std::move(defaults), 0, has_payments,
+                                                          charge_limits{}, has_safeguards)),
         latest_(defaults_) {}
 
   settings_pointer current() const override { return std::atomic_load(&latest_); }
@@ -42,8 +44,8 @@ class settings_copy final : public settings_source {
   /// Returns false, and updates `seen`, if another thread has replaced the settings first.
   bool replace(settings_pointer& seen, const market_settings& document, std::uint64_t revision,
                const charge_limits& limits) {
-    const auto next = std::make_shared<const active_settings>(document, revision,
-                                                              defaults_->has_payments(), limits);
+    const auto next = std::make_shared<const active_settings>(
+        document, revision, defaults_->has_payments(), limits, defaults_->safeguards().on);
     return std::atomic_compare_exchange_strong(&latest_, &seen, next);
   }
 

@@ -95,6 +95,7 @@ void apply_event(state& s, const written_off& e) {
 void apply_event(state& s, const counted& e) { yearly_sales::add_sales(s.sold, e.change); }
 void apply_event(state& s, const rated& e) { s.rating = e.rating; }
 void apply_event(state& s, const tax_hold& e) { s.tax_hold = e; }
+void apply_event(state& s, const credit_use& e) { s.credit = e; }
 
 }  // namespace
 
@@ -122,6 +123,35 @@ std::int64_t debt_of(const state& s, currency unit) {
     if (one.currency == unit)
       return std::max<std::int64_t>(-(one.sums.pending + one.sums.frozen + one.sums.available), 0);
   return 0;
+}
+
+/// Returns true if a debt in another currency holds the payouts in `unit`. Advertising does not: a
+/// seller pays for it in the market's currency, and may never sell in that.
+bool waits_for_debt(const state& s, currency unit, const context& ctx) {
+  const auto* guards = market::safeguards_in(ctx);
+  return guards != nullptr && guards->payout_checks &&
+         std::ranges::any_of(s.currencies, [&](const currency_balance& one) {
+           return one.currency != unit && debt_of(s, one.currency) > one.advertising;
+         });
+}
+
+/// Pending earnings do not count against a debt here, because a refund can take them away.
+std::int64_t used_credit(const state& s, instant now) {
+  const auto use = s.credit.value_or(credit_use{});
+  auto used = use.reserved + (now < use.cancellations_until ? use.cancellations : 0);
+  for (const auto& one : s.currencies) used += std::max<std::int64_t>(-one.sums.available, 0);
+  return used;
+}
+
+bool has_credit_for(const state& s, const use_credit& c, const context& ctx) {
+  const auto* guards = market::safeguards_in(ctx);
+  if (guards == nullptr || c.amount < 0 || has_bug(bug::labels_on_credit)) return true;
+  const auto limit = guards->credit.value;
+  const auto used = used_credit(s, ctx.now);
+  if (c.purpose == credit_purpose::cancellation) return used < limit;
+  if (used == 0 && limit > 0 && c.amount <= c.label_price) return true;
+  const bool is_label = c.purpose == credit_purpose::label;
+  return used + (is_label ? std::max(c.amount, c.label_price) : c.amount) <= limit;
 }
 
 bool are_payouts_stopped(const state& s) {
@@ -242,9 +272,32 @@ result<decision<event>> handle(const state& s, const tax_hold& c, const context&
   return with_schedule(s, {.events = {c}}, ctx);
 }
 
-result<decision<event>> handle(const state& s, const confirm_payout&, const context&) {
-  if (!are_payouts_stopped(s)) return decision<event>{};
-  return problem{code::invalid_transition, "the payouts of this seller are stopped"};
+result<decision<event>> handle(const state& s, const confirm_payout& c, const context& ctx) {
+  problem stopped{code::invalid_transition, "the payouts of this seller are stopped"};
+  if (ctx.now < s.held_until) return std::move(stopped).with("held_until", s.held_until.unix_ms);
+  // An earning of the payout may have been frozen or taken back since its claim.
+  const bool is_overdrawn = std::ranges::any_of(s.currencies, [&](const currency_balance& one) {
+    return c.currency && *c.currency == one.currency && -one.sums.available > one.advertising;
+  });
+  if (are_payouts_stopped(s) || is_overdrawn || (c.currency && waits_for_debt(s, *c.currency, ctx)))
+    return stopped;
+  return decision<event>{};
+}
+
+result<decision<event>> handle(const state& s, const use_credit& c, const context& ctx) {
+  if (!has_credit_for(s, c, ctx))
+    return problem{code::credit_exhausted,
+                   "debts, open labels or cancellations have used up the credit"};
+  if (c.amount == 0) return decision<event>{};
+  auto use = s.credit.value_or(credit_use{});
+  if (c.purpose == credit_purpose::cancellation) {
+    const auto earlier = ctx.now < use.cancellations_until ? use.cancellations : 0;
+    use.cancellations = std::max<std::int64_t>(earlier + c.amount, 0);
+    if (c.amount > 0) use.cancellations_until = ctx.now + cancellation_memory;
+  } else {
+    use.reserved += c.amount;
+  }
+  return decision<event>{.events = {use}};
 }
 
 result<decision<event>> handle(const state& s, const write_off& c, const context& ctx) {
@@ -296,13 +349,23 @@ result<decision<event>> handle(const state& s, const charge_postage& c, const co
   const booked e{.currency = change.currency, .change = {.available = change.amount}};
   auto d = add_to_next_payout(s, c.shipment, e, change, ctx);
   d.reply = empty_reply();
+  if (auto use = s.credit; use && c.released_credit) {
+    use->reserved -= *c.released_credit;
+    d.events.emplace_back(*use);
+  }
   return with_debt_row(s, change.currency, std::move(d), ctx);
 }
 
 /// All clicks until the next payout are one item, whose row each charge replaces.
 result<decision<event>> handle(state s, const charge_advertising& c, const context& ctx) {
   const auto& one = find_or_add(s, c.cost.currency);
-  const auto funds = one.sums.pending + one.sums.available - c.cost.amount;
+  auto funds = one.sums.pending + one.sums.available - c.cost.amount;
+  const auto on_credit =
+      c.cost.amount - std::clamp<std::int64_t>(one.sums.available, 0, c.cost.amount);
+  if (const auto* guards = market::safeguards_in(ctx);
+      guards != nullptr && one.sums.available <= c.cost.amount &&
+      used_credit(s, ctx.now) + on_credit >= guards->credit.value)
+    funds = no_funds;
   decision<event> d{.reply = {.content = reply_value{funds}}};
   if (c.cost.amount == 0) return d;
   const payout_item item{.payout_id = next_payout_id(ctx.self, one),
@@ -329,7 +392,7 @@ decision<event> with_new_schedule(const state& s, decision<event> d, const conte
 }
 
 result<decision<event>> handle(const state& s, const hold& c, const context& ctx) {
-  if (ctx.caller != seller_of(ctx.self)) return entity_not_found();
+  if (seller_of(ctx.caller) != seller_of(ctx.self)) return entity_not_found();
   return with_new_schedule(s, {.events = {held{std::max(c.until, s.held_until)}}}, ctx);
 }
 
@@ -345,8 +408,13 @@ result<decision<event>> start_payouts(const state& s, bool ignores_minimum, cons
   if (ctx.now < s.held_until) return with_new_schedule(s, std::move(d), ctx);
   auto unsent = s.leftovers;
   if (unsent && unsent->account_ref != s.destination.account_ref) unsent.reset();
+  bool has_waiting = false;
   for (const auto& one : s.currencies) {
     if (!is_payable(s, one, ignores_minimum ? 0 : minimum_of(s, one.currency))) continue;
+    if (waits_for_debt(s, one.currency, ctx)) {
+      has_waiting = true;
+      continue;
+    }
     const auto id = next_payout_id(ctx.self, one);
     const money amount{one.sums.available, one.currency};
     d.events.emplace_back(claimed{.payout = id, .amount = amount});
@@ -358,7 +426,8 @@ result<decision<event>> start_payouts(const state& s, bool ignores_minimum, cons
                 .retry_ms = s.destination.schedule.interval_ms,
                 .leftovers = std::exchange(unsent, std::nullopt)}));
   }
-  return with_schedule(s, std::move(d), ctx);
+  return has_waiting ? with_new_schedule(s, std::move(d), ctx)
+                     : with_schedule(s, std::move(d), ctx);
 }
 
 result<decision<event>> handle(const state& s, const pay_out&, const context& ctx) {
@@ -378,9 +447,10 @@ RESALEHUB_SENDERS(sent<book, count_sale>{sent_by::entity<earning_id>},
                   sent<tax_hold>{sent_by::entity<tax_record::tax_record_id>},
                   sent<write_off>{sent_by::operator_ | sent_by::entity<approval_id>},
                   sent<charge_advertising>{sent_by::entity<campaign_id>},
-                  sent<charge_postage>{sent_by::entity<order_id>},
+                  sent<charge_postage, use_credit>{sent_by::entity<order_id>},
                   sent<set_destination>{sent_by::entity<payout_account_id>},
-                  sent<hold, standing_notice>{sent_by::person},
+                  sent<hold>{sent_by::person | sent_by::entity<payout_account_id>},
+                  sent<standing_notice>{sent_by::person},
                   sent<pay_out>{sent_by::self | sent_by::operator_},
                   sent<erase_person>{sent_by::self})
 
@@ -405,7 +475,11 @@ result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (ctx.caller != seller_of(ctx.self) && !ctx.is_from(sent_by::staff)) return entity_not_found();
   if (std::holds_alternative<read_sales>(q))
     return reply_value{sales_view{.sold = s.sold, .account_ref = s.destination.account_ref}};
-  return reply_value{view_of(s, ctx.caller)};
+  auto shown = view_of(s, ctx.caller);
+  shown.waits_for_debt = std::ranges::any_of(s.currencies, [&](const currency_balance& one) {
+    return one.sums.available > 0 && waits_for_debt(s, one.currency, ctx);
+  });
+  return reply_value{std::move(shown)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {

@@ -4,7 +4,7 @@
 /// advance. So one event claims all of them, no item can belong to two payouts, and the state does
 /// not grow with the sales. A negative amount stays until later earnings have made up for it,
 /// or until it is written off. The balance also adds up the sales of each quarter
-/// (yearly_sales.hpp).
+/// (yearly_sales.hpp), and limits the person's credit, also that of a buyer (credit.hpp).
 
 #include <optional>
 #include <string>
@@ -16,6 +16,7 @@
 #include "actors/accounts/payout_hold.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/money/credit.hpp"
 #include "actors/money/yearly_sales.hpp"
 #include "base/money.hpp"
 
@@ -114,12 +115,14 @@ struct state {
   std::vector<yearly_sales::quarter_sales> sold = {};
   std::optional<yearly_sales::rating> rating = {};  ///< empty while no year is rated
   std::optional<balance::tax_hold> tax_hold = {};
+  since_format<8, credit_use> credit = {};
   static constexpr std::string_view packed_only_if_set[] = {
       "leftovers", "first_sales", "first_sales_until", "sold", "rating", "tax_hold"};
 };
 RESALEHUB_DESCRIBE(currency_balance, currency, sums, payouts, advertising)
 RESALEHUB_DESCRIBE(state, id, phase, currencies, destination, next_payout_at, version, held_until,
-                   standing, leftovers, first_sales, first_sales_until, sold, rating, tax_hold)
+                   standing, leftovers, first_sales, first_sales_until, sold, rating, tax_hold,
+                   credit)
 
 payout_id next_payout_id(const entity_id& balance, const currency_balance& one);
 
@@ -138,14 +141,16 @@ struct reopen {
   money amount;
 };
 /// Sent by a campaign. The reply is the sum of the pending and the available amount after the
-/// charge.
+/// charge, or `no_funds` if the seller's credit is used up.
 struct charge_advertising {
   money cost;
 };
+inline constexpr std::int64_t no_funds = -money_amount_max * 1000;
 /// Sent by an order whose earning does not cover the postage. A negative cost undoes a charge.
 struct charge_postage {
   shipment_id shipment;
   money cost;
+  since_format<8, std::int64_t> released_credit = {};  ///< was reserved for this charge
 };
 struct set_destination {  ///< Sent by the payout account.
   balance::destination destination;
@@ -163,8 +168,11 @@ struct add_leftovers {  ///< Sent by a payout that has ended.
 struct write_off {
   money amount;
 };
-/// Sent by a payout that has waited for funds. Refused while the seller must not be paid.
-struct confirm_payout {};
+/// Sent by a payout that has waited. Refused while the seller must not be paid; during a `hold`,
+/// the problem has `held_until` in its meta.
+struct confirm_payout {
+  since_format<8, resalehub::currency> currency = {};
+};
 /// Sent by the report on sellers when its duty has changed, possibly several times.
 struct rate_years {
   market::seller_report_duty duty;
@@ -176,7 +184,8 @@ RESALEHUB_DESCRIBE(write_off, amount)
 RESALEHUB_DESCRIBE(book, order, currency, change, sold)
 RESALEHUB_DESCRIBE(reopen, amount)
 RESALEHUB_DESCRIBE(charge_advertising, cost)
-RESALEHUB_DESCRIBE(charge_postage, shipment, cost)
+RESALEHUB_DESCRIBE(charge_postage, shipment, cost, released_credit)
+RESALEHUB_DESCRIBE(confirm_payout, currency)
 RESALEHUB_DESCRIBE(set_destination, destination)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -222,7 +231,7 @@ struct rated {
 };
 using event = std::variant<booked, advertising_charged, claimed, destination_set, scheduled,
                            unscheduled, held, standing_notice, first_sale_counted, leftovers_added,
-                           written_off, counted, rated, tax_hold>;
+                           written_off, counted, rated, tax_hold, credit_use>;
 RESALEHUB_DESCRIBE(counted, change)
 RESALEHUB_DESCRIBE(rated, rating)
 RESALEHUB_DESCRIBE(booked, currency, change)
@@ -257,6 +266,7 @@ struct view {
   std::vector<currency_view> balances;
   std::optional<instant> next_payout_at;
   std::uint64_t version;
+  bool waits_for_debt = false;  ///< a debt in one currency holds the payouts in the others
 };
 struct event_data {
   user_id seller_id;
@@ -264,15 +274,15 @@ struct event_data {
 };
 RESALEHUB_DESCRIBE(event_data, seller_id, amount)
 RESALEHUB_DESCRIBE(currency_view, pending, frozen, available, minimum_payout)
-RESALEHUB_DESCRIBE(view, balances, next_payout_at, version)
+RESALEHUB_DESCRIBE(view, balances, next_payout_at, version, waits_for_debt)
 
 RESALEHUB_PROTOCOL(
     balance_id, view,
-    command_list<internal_reply<payout_id, book, reopen>,
-                 internal_reply<std::int64_t, charge_advertising>,
-                 internal_reply<instant, count_sale>, client_reply<view, write_off>,
-                 no_reply<set_destination, pay_out, hold, standing_notice, erase_person,
-                          add_leftovers, charge_postage, confirm_payout, rate_years, tax_hold>>,
+    command_list<
+        internal_reply<payout_id, book, reopen>, internal_reply<std::int64_t, charge_advertising>,
+        internal_reply<instant, count_sale>, client_reply<view, write_off>,
+        no_reply<set_destination, pay_out, hold, standing_notice, erase_person, add_leftovers,
+                 charge_postage, confirm_payout, rate_years, tax_hold, use_credit>>,
     query_list<client_reply<view, read>, internal_reply<sales_view, read_sales>>)
 
 }  // namespace resalehub::balance

@@ -128,8 +128,10 @@ void post_sale(std::vector<effect>& effects, const context& ctx, const sale& bef
       {account_kind::postage, {}, to.postage - from.postage}};
   auto posted = make_transaction(ctx, is_new ? reason::sale : reason::sale_adjustment,
                                  after.paid.currency, entries);
-  // In rare cases, only an entry of 0 tells the coupon from the fees.
-  if (change_of_sale(posted).fees != to.fees() - from.fees()) {
+  // In rare cases, only an entry of 0 tells the coupon from the fees, or keeps a transaction that
+  // moves a fee between the seller and the buyer.
+  if (change_of_sale(posted).fees != to.fees() - from.fees() ||
+      (posted.entries.empty() && to.buyer_fee != from.buyer_fee)) {
     posted.entries = entries;
     std::erase_if(posted.entries, [](const ledger_entry& entry) {
       return entry.amount == 0 && entry.account != account_kind::commission;

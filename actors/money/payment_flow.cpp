@@ -66,7 +66,13 @@ std::vector<order::report_payment> make_order_reports(const state& s) {
                        .refunds = {},
                        .is_under_inquiry = s.is_under_inquiry,
                        .refunded_by_provider = one.refunded_by_provider});
-  for (const auto& one : s.refunds) reports[share_number(s, one.order)].refunds.insert(one.id);
+  for (const auto& one : s.refunds) {
+    auto& report = reports[share_number(s, one.order)];
+    report.refunds.insert(one.id);
+    if (!is_waiting(one) && one.phase != refund_phase::submitted) continue;
+    if (!report.owed_refunds) report.owed_refunds.emplace();
+    report.owed_refunds->insert(one.id);
+  }
   return reports;
 }
 
@@ -129,6 +135,7 @@ void flow::send_step(const step& which) {
   if (which.kind == step_kind::report_to_order) {
     auto report = make_order_reports(current_).at(which.number);
     report.version = current_.version;
+    if (ctx_.format < 8) report.owed_refunds.reset();
     decision_.effects.emplace_back(send_to<std::variant<order::report_payment>>(
         *current_.details.shares[which.number].order, report, packed(which)));
   }

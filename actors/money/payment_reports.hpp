@@ -8,6 +8,7 @@
 
 #include "actors/entity/ids.hpp"
 #include "base/described.hpp"
+#include "base/type_traits.hpp"
 
 namespace resalehub::checkout {
 
@@ -35,11 +36,12 @@ struct report_payment {
   std::set<refund_id> refunds = {};  ///< the refunds that these amounts take into account
   /// The buyer's bank has asked about the payment, or warns of fraud. Refunds are still possible.
   bool is_under_inquiry = false;
-  std::int64_t refunded_by_provider = 0;  ///< a part of `refunded`
+  std::int64_t refunded_by_provider = 0;                   ///< a part of `refunded`
+  since_format<8, std::set<refund_id>> owed_refunds = {};  ///< those that make up `refunding`
   static constexpr std::string_view packed_only_if_set[] = {"is_under_inquiry",
                                                             "refunded_by_provider"};
 };
 RESALEHUB_DESCRIBE(report_payment, version, refunded, refunding, charged_back, is_chargeback_open,
-                   refunds, is_under_inquiry, refunded_by_provider)
+                   refunds, is_under_inquiry, refunded_by_provider, owed_refunds)
 
 }  // namespace resalehub::order

@@ -292,22 +292,34 @@ result<decision<event>> handle(const state& s, const create& c, const context& c
                  ctx);
 }
 
-std::string confirmation_tag(const state& s) { return "confirm/" + std::to_string(s.failures); }
+std::string confirmation_tag(const state& s) {
+  return "confirm/" + std::to_string(s.failures) + (s.transfer_ref.empty() ? "" : "/transferred");
+}
 
-/// The seller may have been banned during the wait. Money that is transferred is theirs already.
+/// The balance may have changed during the wait, or the seller's standing, password or bank.
 result<decision<event>> handle(const state& s, const resume&, const context& ctx) {
   if (!s.waits_until) return decision<event>{};
-  if (!s.transfer_ref.empty()) return advance(s, resumed{}, ctx);
+  balance::confirm_payout question;
+  if (ctx.format >= 8) question.currency = s.details.amount.currency;
   return decision<event>{
-      .effects = {send_to<balance::command>(balance::derive_id(s.details.seller_id),
-                                            balance::confirm_payout{}, confirmation_tag(s))}};
+      .effects = {send_to<balance::command>(balance::derive_id(s.details.seller_id), question,
+                                            confirmation_tag(s))}};
+}
+
+/// Money that is transferred is the seller's already, so only a hold keeps it from the bank.
+decision<event> take_confirmation(const state& s, const receive_answer& c, const context& ctx) {
+  if (!c.refused) return advance(s, resumed{}, ctx);
+  if (s.transfer_ref.empty()) return advance(s, cancelled{}, ctx);
+  for (const auto& [name, value] : c.refused->meta)
+    if (const auto* until = std::get_if<std::int64_t>(&value); until && name == "held_until")
+      return {.effects = {set_timer_at<command>("resume", instant{*until}, resume{})}};
+  return advance(s, resumed{}, ctx);
 }
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
   if (carried e; c.tag == reopen_tag && !s.carried_to && unpack(c.value, e.to))
     return advance(s, e, ctx);
-  if (s.waits_until && s.transfer_ref.empty() && c.tag == confirmation_tag(s))
-    return advance(s, c.refused ? event{cancelled{}} : event{resumed{}}, ctx);
+  if (s.waits_until && c.tag == confirmation_tag(s)) return take_confirmation(s, c, ctx);
   decision<event> d;
   if (const auto call = current_call(s); !call || call->tag != c.tag) return d;
   const auto outcome = payout_port::outcome_of(c);
@@ -337,7 +349,13 @@ result<decision<event>> decide_for_operator(const state& s, const Command& c, co
   return d;
 }
 result<decision<event>> handle(const state& s, const retry& c, const context& ctx) {
-  return decide_for_operator(s, c, retried{}, ctx);
+  TRY(d, decide_for_operator(s, c, retried{}, ctx));
+  // It waits for no time, so that it asks the balance like every payout that has waited.
+  std::erase_if(d.effects,
+                [](const effect& one) { return std::holds_alternative<call_port>(one); });
+  d.events.emplace_back(postponed{.since = ctx.now, .until = ctx.now});
+  d.effects.emplace_back(set_timer_at<command>("resume", ctx.now, resume{}));
+  return d;
 }
 result<decision<event>> handle(const state& s, const mark_paid& c, const context& ctx) {
   return decide_for_operator(s, c, paid{}, ctx);
@@ -403,8 +421,8 @@ constexpr auto payout_events = make_event_types<event_data>(
      {"payout.paid", "A payout has arrived at the seller's bank."},
      {"payout.failed", "A payout has failed and waits for an operator."},
      {"payout.cancelled",
-      "An operator cancelled a payout, its account was closed, or the seller's payouts were "
-      "stopped while it waited for funds. The amount goes back to the balance."},
+      "An operator cancelled a payout, its account was closed, or the seller could no longer be "
+      "paid after it had waited. The amount goes back to the balance."},
      {"payout.kept", "A payout is too small for the bank. The next one takes its money along."},
      {"payout.returned", "The bank returned a payout. The amount goes back to the balance."}},
     R"({"status": "paid", "failure": null})");

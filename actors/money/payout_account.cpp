@@ -75,6 +75,7 @@ constexpr auto table = make_state_machine<phase>({
 constexpr std::size_t waiting_requests_max = 16;
 /// The account is read this long after each onboarding link, in case the webhook is lost.
 constexpr milliseconds onboarding_time = std::chrono::hours{1};
+constexpr milliseconds new_bank_hold = std::chrono::days{1};
 
 std::string onboarding_step(const state& s) {
   return (s.account_ref.empty() ? "create/" : "link/") + std::to_string(s.onboardings);
@@ -156,9 +157,18 @@ void state_reasons(state& s, decision<event>& d, const bank_account::bank_accoun
   record(s, d, bank_refused{bank, restriction::impose(s.seller, reasons, ctx, d.effects)});
 }
 
+/// Gives the seller time to read the mail about a change that somebody else may have made.
+void hold_for_new_bank(const state& s, decision<event>& d, const context& ctx) {
+  const auto* guards = market::safeguards_in(ctx);
+  if (guards == nullptr || !guards->payout_checks) return;
+  d.effects.emplace_back(send_to<balance::command>(balance::derive_id(s.seller),
+                                                   balance::hold{ctx.now + new_bank_hold}));
+}
+
 /// Lets the seller use a bank account, and reads the account again.
 void admit_bank(state& s, decision<event>& d, const bank_account::bank_account_id& bank,
                 const context& ctx) {
+  if (!s.banks.empty()) hold_for_new_bank(s, d, ctx);
   record(s, d, bank_added{bank});
   if (s.standing.is_restricted)
     d.effects.emplace_back(send_to<bank_account::command>(bank, s.standing));
@@ -239,6 +249,8 @@ result<decision<event>> handle(state s, const onboard& c, const context& ctx) {
     return problem{code::overloaded, "the payout provider has not answered your earlier requests"};
   const bool has_new_schedule = c.schedule != s.schedule;
   record(s, d, link_requested{.seller = seller, .request = ctx.request, .schedule = c.schedule});
+  // The provider may report new bank details later than the next payout leaves.
+  if (s.phase == phase::active) hold_for_new_bank(s, d, ctx);
   if (has_new_schedule) d.effects.emplace_back(report_to_balance(s));
   if (s.waiting.size() > 1) return d;
   if (s.account_ref.empty()) {

@@ -47,11 +47,23 @@ struct notice_fields {
   std::optional<std::string> withdrawn_items;
   std::optional<instant> withdrawn_at;
   std::optional<bool> holds_until_completed;  ///< chooses the sentence on when the money comes
+  /// Allows the later sentences of a template that need no value of the notice: its outlook, and
+  /// those about looked-up facts. Stored notices without it keep their wording.
+  since_format<8, bool> has_later_parts;
+  /// The template `<name>.<variant>` replaces the usual one, which would be untrue.
+  since_format<8, std::string> variant;
+  since_format<8, milliseconds> hold_ms;  ///< this and the rest: as in the events of an order
+  since_format<8, milliseconds> first_sales_hold_ms;
+  since_format<8, money> label_price;
+  since_format<8, std::string> postage_paid_by;  ///< for an ICU `select`
+  since_format<8, money> label_costs;            ///< for the seller only
+  since_format<8, bool> is_partial_withdrawal;
 };
 RESALEHUB_DESCRIBE(notice_fields, amount, carrier, deadline_at, title, tracking_number, url,
                    buyer_price, seller_gets, cause, pieces, piece_price, bundle_size, outcome,
                    refund, listing_id, person_id, order_number, withdrawn_items, withdrawn_at,
-                   holds_until_completed)
+                   holds_until_completed, has_later_parts, variant, hold_ms, first_sales_hold_ms,
+                   label_price, postage_paid_by, label_costs, is_partial_withdrawal)
 using notice_values = partial<notice_fields>;
 
 /// One piece of news, in no particular language.

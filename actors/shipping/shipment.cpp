@@ -98,6 +98,10 @@ void apply_event(state& s, const trouble_raised& e) {
   s.past_troubles.push_back(e.trouble);
 }
 void apply_event(state& s, const trouble_dismissed&) { s.trouble.reset(); }
+void apply_event(state& s, const note_receipt&) {
+  s.is_received = true;
+  end_trouble(s, trouble::lost);
+}
 
 }  // namespace
 
@@ -129,6 +133,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::in_transit, action<sent_back>, role::system, phase::returned},
     {phase::delivered, action<sent_back>, role::system, phase::returned},
     {phase::lost, action<scanned>, role::system, phase::in_transit},
+    {phase::lost, action<arrived>, role::system, phase::delivered},
     {phase::voiding, action<refused>, role::system, phase::voided},
     {phase::voiding, action<voided>, role::system, phase::voided},
     {phase::voiding, action<scanned>, role::system, phase::in_transit},
@@ -221,11 +226,17 @@ void record_scans(shipment_draft& d, const std::vector<scan>& reported) {
   if (current == scan_kind::delivered && d.s.phase != phase::delivered) d.add(arrived{});
 }
 
+void follow_receipt(shipment_draft& d) {
+  if (d.s.is_received && (d.s.phase == phase::in_transit || d.s.phase == phase::lost))
+    d.add(arrived{});
+}
+
 /// Adds the carrier's report to the state. It removes nothing, so reports may come in any order.
 void record_report(shipment_draft& d, const carrier_port::label_report& report) {
   using enum carrier_port::label_status;
   const auto& s = d.s;
   record_scans(d, report.scans);
+  follow_receipt(d);
   if (report.status == cancelled && !s.is_voided) d.add(voided{});
   if (report.status == cancelling && needs_cancellation(s)) d.add(void_accepted{});
   if (s.is_void_wanted && is_scanned(s.phase)) raise_trouble(d, trouble::scanned_after_void);
@@ -298,6 +309,11 @@ void handle(shipment_draft& d, const void_label&) {
   if (needs_cancellation(d.s)) cancel_at_carrier(d);
 }
 
+void handle(shipment_draft& d, const note_receipt& c) {
+  if (!d.s.is_received) d.add(c);
+  follow_receipt(d);
+}
+
 void handle(shipment_draft& d, const poll&) {
   if (has_bug(bug::label_bought_twice) && awaits_label(d.s)) order_label(d, "again");
   if (d.s.phase == phase::buying || awaits_label(d.s)) raise_trouble(d, trouble::no_answer);
@@ -346,7 +362,7 @@ void add_effects_of_change(const state& before, shipment_draft& d) {
 
 }  // namespace
 
-RESALEHUB_SENDERS(sent<buy, void_label>{sent_by::entity<order_id>},
+RESALEHUB_SENDERS(sent<buy, void_label, note_receipt>{sent_by::entity<order_id>},
                   sent<dismiss>{sent_by::operator_},
                   sent<psp::refresh>{
                       sent_by::entity<provider_event_id, sandbox_carrier::parcel_id>},

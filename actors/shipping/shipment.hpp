@@ -83,10 +83,11 @@ struct state {
   std::optional<shipment::trouble> trouble;
   std::vector<shipment::trouble> past_troubles;  ///< none is raised twice for one attempt
   std::uint64_t version = 0;
+  since_format<8, bool> is_received = {};  ///< its recipient has said so
 };
 RESALEHUB_DESCRIBE(state, id, details, phase, attempt, created_at, rate, label, failure, scans,
                    progressed_at, is_void_wanted, is_void_accepted, is_voided, trouble,
-                   past_troubles, version)
+                   past_troubles, version, is_received)
 
 /// Returns what the carrier charges for the label, in minor units of `details.currency`.
 inline std::int64_t cost_of(const state& s) {
@@ -102,6 +103,11 @@ struct buy {  ///< Sent by the order, and again with the next `attempt` after a 
 struct void_label {};  ///< Sent by the order. It may overtake `buy`.
 struct poll {};        ///< Sent by a timer.
 struct dismiss {};     ///< Sent by an operator who has dealt with the trouble.
+/// Sent by the order, and stored as an event: the recipient has confirmed the receipt. The parcel
+/// then counts as delivered from its first scan on.
+struct note_receipt {
+  static constexpr std::uint32_t since_format = 8;
+};
 RESALEHUB_DESCRIBE(buy, details, attempt)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -138,9 +144,9 @@ struct trouble_raised {
   shipment::trouble trouble;
 };
 struct trouble_dismissed {};
-using event =
-    std::variant<requested, rated, bought, refused, scanned, went_silent, void_requested,
-                 void_accepted, voided, trouble_raised, trouble_dismissed, arrived, sent_back>;
+using event = std::variant<requested, rated, bought, refused, scanned, went_silent, void_requested,
+                           void_accepted, voided, trouble_raised, trouble_dismissed, arrived,
+                           sent_back, note_receipt>;
 RESALEHUB_DESCRIBE(requested, id, details, attempt, at)
 RESALEHUB_DESCRIBE(rated, rate)
 RESALEHUB_DESCRIBE(bought, label)
@@ -199,7 +205,7 @@ RESALEHUB_DESCRIBE(event_data, shipment_id, order_id, buyer_id, seller_id, title
 RESALEHUB_PROTOCOL(
     shipment_id, view,
     command_list<client_reply<view, dismiss>,
-                 no_reply<buy, void_label, poll, psp::refresh, receive_answer>>,
+                 no_reply<buy, void_label, poll, psp::refresh, receive_answer, note_receipt>>,
     query_list<client_reply<view, read>, internal_reply<carrier_port::read_document, read_label>>)
 
 }  // namespace resalehub::shipment

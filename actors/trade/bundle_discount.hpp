@@ -24,6 +24,13 @@ struct tier {
 /// Each tier has more items and a higher discount than the one before.
 struct tier_list {
   std::vector<tier> tiers;
+
+  std::int64_t percent_off_for(std::int64_t pieces) const {
+    std::int64_t percent = 0;
+    for (const auto& one : tiers)
+      if (pieces >= one.items_min.value) percent = one.percent_off.value;
+    return percent;
+  }
 };
 RESALEHUB_DESCRIBE(tier, items_min, percent_off)
 RESALEHUB_DESCRIBE(tier_list, tiers)

@@ -132,6 +132,20 @@ result<std::vector<sale_line>> sale_lines_of(const start& c, const context& ctx)
   return lines;
 }
 
+/// An earning that is paid out during the return period could be refunded as well, so the
+/// safeguards hold it whatever the options say.
+void freeze_safeguards(purchase& contents, const start& c, const context& ctx) {
+  const auto* guards = market::safeguards_in(ctx);
+  if (guards == nullptr) return;
+  contents.terms.holds_until_completed = true;
+  contents.terms.safeguards =
+      order::frozen_safeguards{.postage_without_fee = guards->postage_without_fee.value,
+                               .coupon_budget = guards->coupon_budget.value};
+  for (auto& line : contents.lines)
+    if (guards->bundle_recount && line.bundle_percent_off > 0)
+      line.bundle_tiers = c.discounts.at(line.item.seller_id);
+}
+
 /// Adds the coupons that lower the price, so that no use of a coupon is spent for nothing.
 std::optional<problem> add_coupons(purchase& contents, const std::vector<coupon::terms>& wanted) {
   if (wanted.empty()) return std::nullopt;
@@ -189,6 +203,7 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
                               .offer = c.offer,
                               .terms = c.terms,
                               .email_key = c.email_key};
+  freeze_safeguards(contents, c, ctx);
   TRY_VOID(add_coupons(contents, c.coupons));
   TRY_VOID(add_shipments(contents, c, ctx));
   if (c.delivery)
@@ -595,12 +610,15 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     feed.add(checkout_events["checkout.abandoned"], data, {buyer});
   if (!std::holds_alternative<completed>(e)) return;
   feed.add(checkout_events["checkout.completed"], data, {buyer});
-  feed.add(order_group_events["order_group.created"],
-           {.order_group_id = *s.group,
-            .buyer_id = buyer,
-            .title = s.purchase.lines.front().item.title,
-            .amount = s.purchase.total},
-           {buyer});
+  order_group_data group{.order_group_id = *s.group,
+                         .buyer_id = buyer,
+                         .title = s.purchase.lines.front().item.title,
+                         .amount = s.purchase.total};
+  const auto& ways = s.purchase.shipments;
+  const auto pickups =
+      std::ranges::count(ways, shipping_method::pickup, &pricing::shipment::method);
+  if (pickups > 0 && pickups == std::ssize(ways)) group.is_pickup = true;
+  feed.add(order_group_events["order_group.created"], group, {buyer});
 }
 
 // -- kind -----------------------------------------------------------------------------------------

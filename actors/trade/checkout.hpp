@@ -488,6 +488,7 @@ struct order_group_data {
   user_id buyer_id;
   std::string title;  ///< of the first line
   money amount;
+  since_format<8, bool> is_pickup = {};  ///< set if the buyer collects everything
 };
 struct view {
   checkout_id id;
@@ -516,7 +517,7 @@ struct view {
                                                             "bundle_discounts", "seller_terms"};
 };
 RESALEHUB_DESCRIBE(event_data, buyer_id, amount)
-RESALEHUB_DESCRIBE(order_group_data, order_group_id, buyer_id, title, amount)
+RESALEHUB_DESCRIBE(order_group_data, order_group_id, buyer_id, title, amount, is_pickup)
 RESALEHUB_DESCRIBE(view, id, status, lines, offer_id, coupons, shipments, address, requirements,
                    totals, reservation_expires_at, order_group_id, order_ids, payment_id,
                    created_at, version, allowed_actions, is_payment_clearing, decline_code,

@@ -129,20 +129,19 @@ bool lacks_address(const purchase& contents) {
 
 void freeze_delivery(const purchase& contents, order::details& sold) {
   if (sold.delivery != shipping_method::pickup) sold.address = contents.address;
-  for (auto& line : sold.lines) line.delivery.reset();
   const auto shipment = std::find_if(contents.shipments.begin(), contents.shipments.end(),
                                      [&](const auto& one) { return one.seller_id == sold.seller; });
   if (shipment == contents.shipments.end()) {
     // Without an address this is evident, and the flag would add bytes to most purchases.
     sold.terms.is_delivery_arranged = sold.address.has_value();
   } else if (has_label(*shipment)) {
-    const auto& parcel = *shipment->parcel;
-    sold.label = label_terms{.size = parcel.size,
-                             .weight_grams = parcel.weight_g,
-                             .length_cm = parcel.length_cm,
-                             .width_cm = parcel.width_cm,
-                             .height_cm = parcel.height_cm,
-                             .pickup_point = shipment->pickup_point};
+    sold.label = order::label_terms_of(*shipment->parcel);
+    sold.label->pickup_point = shipment->pickup_point;
+  }
+  // The sizes stay only where a return label has to fit some of the pieces.
+  for (auto& line : sold.lines) {
+    if (!sold.label || !sold.terms.safeguards) line.delivery.reset();
+    else if (line.delivery) line.delivery->countries.clear();
   }
 }
 

@@ -64,9 +64,11 @@ send send_for_line(const state& s, const context& ctx, std::uint32_t line, Comma
 send make_hold_effect(const state& s, const context& ctx, const step& which) {
   const auto* item = item_of_line(s, which.number);
   if (!item) {
-    const coupon_counter::hold use{.round = which.attempt,
-                                   .buyer = s.purchase.buyer,
-                                   .limit = coupon_limits_of(s.purchase).at(which.number).uses_max};
+    const auto limit = coupon_limits_of(s.purchase).at(which.number);
+    coupon_counter::hold use{.round = which.attempt,
+                             .buyer = s.purchase.buyer,
+                             .limit = limit.uses_max};
+    if (const auto claim = budget_claim_of(limit, s.purchase)) use.claim = *claim;
     return send_for_line(s, ctx, which.number, use, packed(which));
   }
   listing::hold stock{.round = which.attempt,

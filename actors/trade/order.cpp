@@ -16,6 +16,7 @@
 #include "actors/trade/order_labels.hpp"
 #include "actors/trade/order_shares.hpp"
 #include "actors/trade/order_view.hpp"
+#include "actors/trade/safeguards/order_credit.hpp"
 #include "actors/trade/sellers/withdrawal.hpp"
 #include "base/json.hpp"
 #include "base/variant.hpp"
@@ -161,11 +162,62 @@ refusal handle(draft& d, const expire& c) {
     refund_undelivered_items(d);
     return {};
   }
+  if (end_undelivered_return(d)) return {};
   const auto next = milestone_at_deadline(d.s.phase);
   if (next == milestone::cancelled) return handle(d, cancel{});
   if (next == milestone::return_approved) return start_return(d, postage_payer::buyer);
   if (next == milestone::returned) return handle(d, receive_return{{.restock = false}});
   return d.advance(next);
+}
+
+// -- decide: steps that have waited for credit ----------------------------------------------------
+
+refusal check_action(const draft& d) {
+  auto why = table.check_allowed(d.s.phase, d.action, d.who, allowed_actions(d.s, d.who));
+  if (const auto* reason = safeguard_against(d.s, d.who, d.action); why && reason != nullptr)
+    why->detail = reason;
+  return why;
+}
+
+/// The order may have changed while it waited, so the step is checked again.
+template <class Command>
+refusal take_waiting_step(draft& d, role who, const Command& c) {
+  d.who = who;
+  d.action = action<Command>;
+  TRY_VOID(check_action(d));
+  return handle(d, c);
+}
+
+refusal take_waiting_step(draft& d, const credit_request& granted) {
+  if (granted.step == credit_step::label)
+    return take_waiting_step(d, role::seller, request_label{{d.s.return_address.value().address}});
+  if (granted.step == credit_step::return_label)
+    return take_waiting_step(d, role::buyer, request_return_label{});
+  auto why = take_waiting_step(d, role::buyer, cancel{});
+  if (why) give_back_cancellation(d, granted);
+  return why;
+}
+
+/// The buyer does not learn whether the seller's credit or their own is used up.
+problem credit_problem(credit_step step) {
+  const auto* detail = "the market sells no label for this return: send the items in another way";
+  if (step == credit_step::label) detail = "you owe too much for another label: ship without one";
+  if (step == credit_step::cancel)
+    detail = "you have cancelled too much lately: ask the seller to cancel this order";
+  return problem{code::credit_exhausted, detail}.with("reason", std::string{name_of(step)});
+}
+
+refusal handle(draft& d, const receive_answer& c) {
+  const auto asked = take_credit_answer(d, c);
+  if (!asked || asked->step == credit_step::refund) return {};
+  const auto why = c.refused ? refusal{credit_problem(asked->step)} : take_waiting_step(d, *asked);
+  const auto& by = asked->step == credit_step::label ? d.s.details.seller : d.s.details.buyer;
+  for (const auto& request : asked->waiting) {
+    auto& reply =
+        d.made.deferred_replies.emplace_back(deferred_reply{.request = request, .by = by});
+    if (why) reply.content = *why;
+  }
+  return {};
 }
 
 // -- decide: before and after every command -------------------------------------------------------
@@ -212,7 +264,8 @@ void update_claim(draft& d) {
   } else {
     claim.is_open = false;
     if (!s.disputes.empty() || count_of(s, milestone::return_rejected) > 0 ||
-        count_of(s, milestone::return_incomplete) > 0)
+        count_of(s, milestone::return_incomplete) > 0 ||
+        count_of(s, milestone::return_undelivered) > 0)
       claim.amount = s.details.total.amount;
   }
   if (s.claim && s.claim->amount == claim.amount && s.claim->is_open == claim.is_open) return;
@@ -286,7 +339,8 @@ RESALEHUB_SENDERS(
     sent<place>{sent_by::entity<checkout_id>}, sent<report_payment>{sent_by::entity<payment_id>},
     sent<end_dispute, demand_refund, demand_return, demand_replacement>{
         sent_by::entity<dispute_id>},
-    sent<end_trade>{sent_by::entity<departure::departure_id>}, sent<remind, expire>{sent_by::self},
+    sent<end_trade>{sent_by::entity<departure::departure_id>},
+    sent<remind, expire, receive_answer, ask_for_credit_again>{sent_by::self},
     sent<adopt>{sent_by::operator_})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
@@ -298,13 +352,15 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
     d.made.reply = empty_reply();
     if (is_dispute_outcome(c) && (s.phase != phase::disputed || ctx.caller != s.disputes.back()))
       return std::move(d.made);
-  } else if (auto why = table.check_allowed(s.phase, d.action, d.who, allowed_actions(s, d.who))) {
+  } else if (auto why = check_action(d)) {
     if (why->code == code::not_found) return *std::move(why);
     if (is_retry(s, c)) return decision<event>{};
     if (is_one_of<refund>(c) && (s.phase == phase::disputed || s.reported.is_chargeback_open))
       return problem{code::order_in_dispute, "no refund is possible until the case is decided"};
     return *std::move(why);
   }
+  TRY(waits_for_credit, ask_for_credit(d, c));
+  if (waits_for_credit) return std::move(d.made);
   if (auto why = visit_one([&](const auto& one) { return handle(d, one); }, c))
     return *std::move(why);
   if (d.made.events.empty() || d.s.imported) return std::move(d.made);
@@ -313,7 +369,9 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
     mark_refunded(d, unrefunded_items(d.s), !was_sent(d.s));
     d.add(fully_refunded{ctx.now});
   }
+  assign_refunded_parts(s, d);
   update_labels(s, d);
+  update_credit(s, d);
   report_consequences(s, d);
   add_effects_of_change(s, d.s, ctx, d.made.effects);
   return std::move(d.made);
@@ -332,6 +390,7 @@ user_id data_owner(const state& s, by_seller) { return s.details.seller; }
 user_id data_owner(const state& s, const seller_address&) { return s.details.seller; }
 user_id data_owner(const state& s, const label_body&) { return s.details.seller; }
 bool has_open_money(const state& s) {
+  if (s.credit && !s.credit->unsent.empty()) return true;
   return !s.imported && s.phase != phase::completed && s.phase != phase::closed &&
          s.phase != phase::cancelled && s.phase != phase::refunded;
 }
@@ -341,6 +400,7 @@ RESALEHUB_ENTITY_KIND("order", .transitions = table.describe(), .event_types = p
                       .timers_move_money = true,
                       .indexes = {staff_list::rule,
                                   {"orders", row_slot::id_ends_key},
-                                  {"ledger", row_slot::id_text_starts_key}})
+                                  {"ledger", row_slot::id_text_starts_key}},
+                      .reads_settings = true)
 
 }  // namespace resalehub::order

@@ -27,6 +27,7 @@
 #include "actors/trade/dispute_claim.hpp"
 #include "actors/trade/order_label_state.hpp"
 #include "actors/trade/order_terms.hpp"
+#include "actors/trade/safeguards/credit_state.hpp"
 #include "actors/trade/sale_line.hpp"
 
 namespace resalehub::order {
@@ -145,7 +146,7 @@ BOOST_DEFINE_ENUM_CLASS(milestone, placed, accepted, shipped, delivered, receive
                         return_rejected, return_approved, return_shipped, return_cancelled,
                         returned, refund_requested, ship_reminded, receipt_reminded,
                         return_incomplete, charged_back, chargeback_reversed, refunded_by_provider,
-                        refund_reversed, withdrawn)
+                        refund_reversed, withdrawn, return_undelivered)
 
 /// Why the order has asked for a refund. Its name is the `reason` of the refund.
 BOOST_DEFINE_ENUM_CLASS(refund_cause, cancelled, returned, dispute, by_seller, by_operator,
@@ -177,11 +178,21 @@ struct return_case {
   std::optional<postage_payer> postage_paid_by = {};
   quantities declined = {};  ///< asked for, but not approved; not among `items`
   bool is_withdrawal = false;
+  since_format<8, smaller_label> label = {};
   static constexpr std::string_view packed_only_if_set[] = {"photos", "postage_paid_by", "declined",
                                                             "is_withdrawal"};
 };
 RESALEHUB_DESCRIBE(return_case, items, reason, rejection, shipment, photos, postage_paid_by,
-                   declined, is_withdrawal)
+                   declined, is_withdrawal, label)
+
+/// The items and the postage of one refund. They count as sold until the refund is paid.
+struct refunded_parts {
+  quantities items = {};
+  std::int64_t shipping = 0;
+  std::int64_t withheld = 0;   ///< for return labels
+  quantities surcharges = {};  ///< their growth
+};
+RESALEHUB_DESCRIBE(refunded_parts, items, shipping, withheld, surcharges)
 
 /// See sellers/withdrawal.hpp.
 struct withdrawal {
@@ -242,6 +253,10 @@ struct state {
   std::optional<label_state> labels;
   std::vector<withdrawal> withdrawals;
   std::optional<past_amounts> imported;  ///< set if the order is from an earlier market
+  since_format<8, std::map<refund_id, refunded_parts>> parts_by_refund;
+  /// The bundle discount that each unrefunded piece of a line has lost, in minor units.
+  since_format<8, quantities> surcharges;
+  since_format<8, credit_state> credit;
   static constexpr std::string_view packed_only_if_set[] = {
       "counts_parts", "charged_back_items", "claim",   "return_address",
       "labels",       "withdrawals",        "imported"};
@@ -250,7 +265,7 @@ RESALEHUB_DESCRIBE(state, id, checkout, details, phase, last_action, deadline, r
                    shipment, pickup_code, wrong_codes, latest_return, disputes, disputed_items,
                    undisputed_amount, refunded_items, reported, version, counts_parts,
                    refunded_shipping, charged_back_items, claim, return_address, labels,
-                   withdrawals, imported)
+                   withdrawals, imported, parts_by_refund, surcharges, credit)
 /// Defined in actors/office/totals.cpp.
 void add_figures(const state& s, figure_list& figures);
 
@@ -432,6 +447,13 @@ struct withdrawals_taken_up {};  ///< None of them is waiting any more.
 struct withdrawal_carried_out {  ///< It has cancelled the order, or started a return.
   advanced step;
 };
+struct parts_assigned {
+  refund_id refund;
+  refunded_parts parts;
+};
+struct bundle_recounted {
+  quantities surcharges;
+};
 struct adopted {
   order_id id;
   past_order past;
@@ -443,7 +465,10 @@ using event =
                  pickup_code_renewed, chargeback_opened, parts_counted, shipping_refunded,
                  money_moved, ended_by_chargeback, sale_restored, claim_changed, inquiry_opened,
                  return_address_set, labels_changed, withdrawn, withdrawals_taken_up,
-                 withdrawal_carried_out, adopted>;
+                 withdrawal_carried_out, adopted, parts_assigned, bundle_recounted, credit_changed,
+                 refund_delayed>;
+RESALEHUB_DESCRIBE(parts_assigned, refund, parts)
+RESALEHUB_DESCRIBE(bundle_recounted, surcharges)
 RESALEHUB_DESCRIBE(adopted, id, past, first_version)
 RESALEHUB_DESCRIBE(withdrawal_carried_out, step)
 RESALEHUB_DESCRIBE(withdrawn, entry, items)
@@ -535,6 +560,8 @@ struct withdrawal_view {
   std::optional<instant> ends_at;   ///< empty until the buyer has received the order
   std::vector<line_quantity> left;  ///< neither withdrawn nor refunded
   std::vector<declared_withdrawal> declared;
+  bool recounts_bundle =
+      false;  ///< the other pieces can lose their discount, which lowers the refund
 };
 struct timer_view {
   milestone type;  ///< what happens unless somebody acts before
@@ -602,7 +629,15 @@ struct placed_data {
   event_data order;
   /// The earning, with the delivery fee. Like the next, empty in events of earlier versions.
   std::optional<money> seller_gets;
-  std::optional<bool> holds_until_completed;  ///< the earning waits for the return period
+  std::optional<bool> holds_until_completed;   ///< the earning waits for the return period
+  since_format<8, milliseconds> hold_ms = {};  ///< how much longer it waits; empty for 0
+  since_format<8, milliseconds> first_sales_hold_ms = {};  ///< the most that a new seller adds
+};
+/// Data of the public event order.return_approved. The last two are set if the order has labels.
+struct approval_data {
+  event_data order;
+  since_format<8, money> label_price = {};
+  since_format<8, postage_payer> postage_paid_by = {};
 };
 /// Data of the public events about refunds and chargebacks.
 struct money_data {
@@ -610,6 +645,9 @@ struct money_data {
   std::optional<refund_cause> cause;  ///< of order.refund_requested
   /// The earning when all refunds are paid. Like `cause`, empty in events of earlier versions.
   std::optional<money> seller_gets;
+  /// The price of labels that the seller pays even after a full refund. Set if no earning is left.
+  since_format<8, money> label_costs = {};
+  since_format<8, bool> is_partial_withdrawal = {};  ///< the seller must still send the rest
 };
 /// Data of the public events about a withdrawal.
 struct withdrawal_data {
@@ -634,7 +672,7 @@ RESALEHUB_DESCRIBE(return_view, reason, rejection, shipment, tracking_url, photo
                    postage_paid_by, is_withdrawal)
 RESALEHUB_DESCRIBE(line_quantity, line_id, quantity)
 RESALEHUB_DESCRIBE(declared_withdrawal, declared_at, lines, is_waiting)
-RESALEHUB_DESCRIBE(withdrawal_view, ends_at, left, declared)
+RESALEHUB_DESCRIBE(withdrawal_view, ends_at, left, declared, recounts_bundle)
 RESALEHUB_DESCRIBE(timer_view, type, due_at)
 RESALEHUB_DESCRIBE(view, id, order_group_id, checkout_id, payment_id, buyer_id, buyer, seller_id,
                    seller, status, payment_status, lines, totals, commission, earning, fulfilment,
@@ -645,8 +683,10 @@ RESALEHUB_DESCRIBE(line_source, line_id, listing_id, edition)
 RESALEHUB_DESCRIBE(sources, lines, return_photos, seller, seller_terms)
 RESALEHUB_DESCRIBE(order_updated, order_id, status, allowed_actions)
 RESALEHUB_DESCRIBE_GROUP(event_data, buyer_id, seller_id, title, amount, by, deadline_at)
-RESALEHUB_DESCRIBE(placed_data, order, seller_gets, holds_until_completed)
-RESALEHUB_DESCRIBE(money_data, order, cause, seller_gets)
+RESALEHUB_DESCRIBE(placed_data, order, seller_gets, holds_until_completed, hold_ms,
+                   first_sales_hold_ms)
+RESALEHUB_DESCRIBE(approval_data, order, label_price, postage_paid_by)
+RESALEHUB_DESCRIBE(money_data, order, cause, seller_gets, label_costs, is_partial_withdrawal)
 RESALEHUB_DESCRIBE(withdrawal_data, order, order_number, withdrawn_items, withdrawn_at)
 RESALEHUB_DESCRIBE(shipment_data, order, carrier, tracking_number)
 
@@ -672,7 +712,8 @@ RESALEHUB_PROTOCOL(
                  client_reply<payment::refund_view, refund>,
                  client_reply<dispute::view, open_dispute>,
                  no_reply<place, report_payment, end_dispute, demand_refund, demand_return,
-                          demand_replacement, remind, expire, end_trade, report_shipment, adopt>>,
+                          demand_replacement, remind, expire, end_trade, report_shipment, adopt,
+                          receive_answer, ask_for_credit_again>>,
     query_list<client_reply<view, read>, internal_reply<std::vector<history_entry>, read_history>,
                internal_reply<state, read_amounts>, internal_reply<sources, read_sources>>)
 

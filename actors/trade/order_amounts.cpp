@@ -17,6 +17,12 @@ quantities unrefunded_items(const state& s) {
   return items;
 }
 
+quantities without(quantities all, const quantities& part) {
+  for (const auto& [number, quantity] : part) all[number] -= quantity;
+  std::erase_if(all, [](const auto& one) { return one.second == 0; });
+  return all;
+}
+
 result<quantities> choose_items(quantities left,
                                 const std::optional<std::vector<chosen_line>>& lines) {
   if (!lines) return left;
@@ -62,6 +68,13 @@ std::int64_t paid_for_line(const details& sold, const sale_line& line) {
   return buyer_unit_price(line).amount * line.item.quantity - by_seller - by_marketplace;
 }
 
+std::int64_t surcharge_on(const state& s, const quantities& items) {
+  std::int64_t sum = 0;
+  if (s.surcharges)
+    for (const auto& [number, each] : *s.surcharges) sum += each * quantity_of(items, number);
+  return sum;
+}
+
 std::int64_t total_by_lines(const details& sold) {
   auto total = sold.delivery_fee;
   for (const auto& line : sold.lines) total += paid_for_line(sold, line);
@@ -76,6 +89,11 @@ std::int64_t pending_refunds(const state& s) {
   return sum;
 }
 
+bool is_pending(const state& s, const refund_id& id) {
+  const auto& owed = s.reported.owed_refunds;
+  return !s.reported.refunds.contains(id) || (owed && owed->contains(id));
+}
+
 std::int64_t refundable(const state& s) {
   return std::max<std::int64_t>(0,
                                 s.details.total.amount - returned_amount(s) - pending_refunds(s));
@@ -87,6 +105,7 @@ std::int64_t refundable_shipping(const state& s) {
 
 std::int64_t paid_for_refunded_parts(const state& s) {
   auto sum = s.refunded_shipping;
+  if (s.surcharges) sum -= surcharge_on(s, unrefunded_items(s));
   for (const auto& line : s.details.lines)
     sum += paid_for_line(s.details, line) * quantity_of(s.refunded_items, line.number) /
            line.item.quantity;
@@ -95,7 +114,7 @@ std::int64_t paid_for_refunded_parts(const state& s) {
 
 std::int64_t refund_for_items(const state& s, const quantities& items) {
   if (items == unrefunded_items(s)) return refundable(s);
-  std::int64_t sum = 0;
+  auto sum = surcharge_on(s, items);
   for (const auto& line : s.details.lines) {
     // Rounding the running total makes the refunds of a line add up to what was paid for it.
     const auto paid = paid_for_line(s.details, line);

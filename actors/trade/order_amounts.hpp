@@ -8,6 +8,7 @@ namespace resalehub::order {
 
 std::int64_t quantity_of(const quantities& items, std::uint32_t line_number);
 quantities unrefunded_items(const state& s);
+quantities without(quantities all, const quantities& part);
 /// Checks the lines of a request against the items `left`. Without lines, returns all of these.
 result<quantities> choose_items(quantities left,
                                 const std::optional<std::vector<chosen_line>>& lines);
@@ -16,6 +17,8 @@ line_discount discount_on(const details& sold, const sale_line& line);
 std::int64_t buyer_fee_of(const std::vector<sale_line>& lines);
 /// Returns the price of a line with the buyer's fee, less the coupons.
 std::int64_t paid_for_line(const details& sold, const sale_line& line);
+/// Returns what these pieces cost beyond their part of `paid_for_line`: see `state::surcharges`.
+std::int64_t surcharge_on(const state& s, const quantities& items);
 /// Returns what the lines and the delivery cost, which must be the order's total.
 std::int64_t total_by_lines(const details& sold);
 /// Returns what has reached the buyer by refunds and chargebacks, and the `withheld_postage`.
@@ -25,6 +28,8 @@ std::int64_t returned_amount(const state& s);
 std::int64_t withheld_postage(const state& s);
 /// Returns the sum of the refunds that were requested and have not reached the buyer yet.
 std::int64_t pending_refunds(const state& s);
+/// Returns true until the payment has reported that this refund is no longer owed.
+bool is_pending(const state& s, const refund_id& id);
 std::int64_t refundable(const state& s);
 std::int64_t refundable_shipping(const state& s);
 /// Returns what was paid for the refunded items, and the refunded part of the delivery fee.

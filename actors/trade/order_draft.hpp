@@ -42,6 +42,8 @@ void mark_refunded(draft& d, const quantities& items, bool restock);
 void refund_items(draft& d, const quantities& items, std::int64_t amount, bool restock,
                   refund_cause cause);
 void refund_disputed_items(draft& d);
+/// Completes every decision that has events: what it has marked as refunded belongs to its refund.
+void assign_refunded_parts(const state& before, draft& d);
 refusal handle(draft& d, const refund& c);
 refusal handle(draft& d, const report_payment& c);
 dispute::report_order report_for_dispute(const state& s);

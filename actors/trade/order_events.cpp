@@ -9,6 +9,7 @@
 #include "actors/trade/order_labels.hpp"
 #include "actors/trade/order_shares.hpp"
 #include "actors/trade/order_table.hpp"
+#include "actors/trade/safeguards/order_credit.hpp"
 #include "actors/trade/sellers/withdrawal.hpp"
 #include "base/json.hpp"
 
@@ -131,6 +132,11 @@ void apply_event(state& s, const sale_restored&) {
 }
 void apply_event(state& s, const claim_changed& e) { s.claim = e.claim; }
 void apply_event(state& s, const return_address_set& e) { s.return_address = e.to; }
+void apply_event(state& s, const bundle_recounted& e) { s.surcharges = e.surcharges; }
+void apply_event(state& s, const parts_assigned& e) {
+  if (!s.parts_by_refund) s.parts_by_refund.emplace();
+  s.parts_by_refund->emplace(e.refund, e.parts);
+}
 
 }  // namespace
 
@@ -176,12 +182,16 @@ constexpr auto types = make_event_types<event_data>(
          "The buyer's bank asks about the payment, or warns of fraud. Only the seller gets this."},
         {"order.return_requested", "The buyer asked to return items."},
         {"order.return_rejected", "The seller rejected a return."},
-        {"order.return_approved", "The buyer may send items back."},
         {"order.return_cancelled", "The buyer keeps the items of a return."},
         {"order.returned", "The seller has the returned items."},
         {"order.return_incomplete", "The seller has received only some items of a return."},
+        {"order.refund_delayed", "A part of a refund waits until the seller has credit again."},
+        {"order.return_undelivered",
+         "The parcel of a return has not reached the seller, so nothing is refunded."},
     },
     example_values);
+constexpr auto approval_types = make_event_types<approval_data>(
+    {{"order.return_approved", "The buyer may send items back."}}, example_values);
 constexpr auto money_types = make_event_types<money_data>(
     {
         {"order.refund_requested", "The buyer is to get money back."},
@@ -204,9 +214,54 @@ constexpr auto withdrawal_types = make_event_types<withdrawal_data>(
     },
     R"({"title":"City bicycle","order_number":"XS31-Z5N3","withdrawn_items":"1 × City bicycle"})");
 
+namespace {
+
+placed_data data_of_sale(const state& s, const event_data& order) {
+  const auto& terms = s.details.terms;
+  placed_data out{
+      .order = order,
+      .seller_gets = money{ledger::shares_of(sale_of(s)).earning, s.details.total.currency},
+      .holds_until_completed = terms.holds_until_completed};
+  if (terms.hold_ms.count() > 0) out.hold_ms = terms.hold_ms;
+  if (terms.first_sales) out.first_sales_hold_ms = terms.first_sales->hold_ms;
+  return out;
+}
+
+approval_data data_of_approval(const state& s, const event_data& order) {
+  approval_data out{.order = order};
+  const auto labels = labels_view_of(s, role::buyer);
+  if (!labels || !s.latest_return || !s.latest_return->postage_paid_by) return out;
+  out.label_price = labels->return_price.value_or(labels->price);
+  out.postage_paid_by = *s.latest_return->postage_paid_by;
+  return out;
+}
+
+/// Returns the postage that the ledger takes from the seller's balance once everything is refunded.
+std::int64_t postage_despite_refunds(state s) {
+  s.reported.refunded = s.details.total.amount;
+  s.parts_by_refund.reset();
+  for (const auto& line : s.details.lines) s.refunded_items[line.number] = line.item.quantity;
+  return ledger::shares_of(sale_of(s)).postage_debt;
+}
+
+money_data data_of_money(const state& s, const event& e, const event_data& order) {
+  const auto* requested = std::get_if<refund_requested>(&e);
+  money_data out{.order = order,
+                 .cause = s.history.back().cause,
+                 .seller_gets = requested ? requested->earning : earning_after_refunds(s)};
+  if (s.labels && out.seller_gets && out.seller_gets->amount == 0)
+    if (const auto costs = postage_despite_refunds(s); costs > 0)
+      out.label_costs = money{costs, s.details.total.currency};
+  // A cancellation of the whole order has left these phases before its refund.
+  if (out.cause == refund_cause::cancelled && awaits_seller(s)) out.is_partial_withdrawal = true;
+  return out;
+}
+
+}  // namespace
+
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   if (!is_one_of<placed, advanced, fully_refunded, reminded, refund_requested, chargeback_opened,
-                 inquiry_opened, money_moved, withdrawn, withdrawal_carried_out>(e))
+                 inquiry_opened, money_moved, withdrawn, withdrawal_carried_out, refund_delayed>(e))
     return;
   const auto& entry = s.history.back();
   const auto name = "order." + std::string{name_of(entry.type)};
@@ -225,17 +280,18 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
       return feed.add(types["order.inquiry_opened"], data, std::vector{s.details.seller});
     return feed.add(types["order.chargeback_opened"], data, accounts);
   }
-  if (const auto* declared = std::get_if<withdrawn>(&e)) {
+  if (const auto* delayed = std::get_if<refund_delayed>(&e)) {
+    data.amount = {delayed->amount, s.details.total.currency};
+    data.by = role::system;
+    feed.add(types["order.refund_delayed"], data, accounts);
+  } else if (const auto* declared = std::get_if<withdrawn>(&e)) {
     const auto shown = data_of_withdrawal(s, *declared, data);
     feed.add(withdrawal_types["order.withdrawn"], shown, accounts);
     feed.add(withdrawal_types["order.withdrawal_confirmed"], shown, std::vector{s.details.buyer});
   } else if (entry.amount) {
-    const auto* requested = std::get_if<refund_requested>(&e);
-    feed.add(event_name<money_data>{name},
-             {.order = data,
-              .cause = entry.cause,
-              .seller_gets = requested ? requested->earning : earning_after_refunds(s)},
-             accounts);
+    feed.add(event_name<money_data>{name}, data_of_money(s, e, data), accounts);
+  } else if (entry.type == milestone::return_approved) {
+    feed.add(approval_types["order.return_approved"], data_of_approval(s, data), accounts);
   } else if (entry.type == milestone::shipped || entry.type == milestone::return_shipped) {
     const auto& sent = entry.type == milestone::shipped ? *s.shipment : *s.latest_return->shipment;
     feed.add(event_name<shipment_data>{name},
@@ -244,12 +300,7 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
               .tracking_number = sent.tracking_number.value_or("").value},
              accounts);
   } else if (entry.type == milestone::placed) {
-    const money earning{ledger::shares_of(sale_of(s)).earning, s.details.total.currency};
-    feed.add(placed_types["order.placed"],
-             {.order = data,
-              .seller_gets = earning,
-              .holds_until_completed = s.details.terms.holds_until_completed},
-             accounts);
+    feed.add(placed_types["order.placed"], data_of_sale(s, data), accounts);
     feed.add(types["order.paid"], data, accounts);
   } else {
     feed.add(event_name<event_data>{name}, data, accounts);
@@ -257,7 +308,8 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 }
 
 std::vector<event_type> public_event_types() {
-  return describe_events(placed_types, types, money_types, shipment_types, withdrawal_types);
+  return describe_events(placed_types, types, approval_types, money_types, shipment_types,
+                         withdrawal_types);
 }
 
 }  // namespace resalehub::order

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "actors/accounts/user.hpp"
+#include "actors/catalog/shipping.hpp"
 #include "actors/entity/ids.hpp"
 #include "actors/shipping/label_terms.hpp"
 #include "actors/shipping/shipment_report.hpp"
@@ -15,6 +16,21 @@ namespace resalehub::order {
 
 // -- state ----------------------------------------------------------------------------------------
 
+inline label_terms label_terms_of(const sized_parcel& parcel) {
+  return {.size = parcel.size,
+          .weight_grams = parcel.weight_g,
+          .length_cm = parcel.length_cm,
+          .width_cm = parcel.width_cm,
+          .height_cm = parcel.height_cm};
+}
+
+/// A return label that is smaller than the order's parcel.
+struct smaller_label {
+  label_terms parcel;
+  std::int64_t price;  ///< in minor units
+};
+RESALEHUB_DESCRIBE(smaller_label, parcel, price)
+
 struct label_link {
   shipment_id id;
   shipment::report_shipment reported = {};
@@ -23,8 +39,14 @@ struct label_link {
   bool is_followed = false;       ///< the items travel with this label, so its scans move the order
   bool was_undelivered = false;   ///< the parcel has been lost or has come back
   bool is_paid_by_buyer = false;  ///< of a return
+  since_format<8, std::int64_t> price = {};  ///< empty: the order's delivery fee
 
   bool is_used() const { return is_followed || shipment::is_scanned(reported.phase); }
+  /// A label that was given up can be used until the carrier has voided it.
+  bool may_cost() const {
+    return is_used() ||
+           (reported.phase != shipment::phase::failed && reported.phase != shipment::phase::voided);
+  }
 };
 struct label_state {
   /// 0 is the label for the way to the buyer, and n that of the n-th approved return.
@@ -33,7 +55,7 @@ struct label_state {
   std::int64_t withheld = 0;  ///< from the buyer's refunds, for return labels; in minor units
 };
 RESALEHUB_DESCRIBE(label_link, id, reported, attempts, is_given_up, is_followed, was_undelivered,
-                   is_paid_by_buyer)
+                   is_paid_by_buyer, price)
 RESALEHUB_DESCRIBE(label_state, links, is_sent_without_label, withheld)
 
 // -- commands of people, and the event ------------------------------------------------------------
@@ -63,15 +85,19 @@ struct label_view {
 };
 struct labels_view {
   label_terms parcel;
-  money price;  ///< of each label: the delivery fee
+  money price;  ///< of the label to the buyer: the delivery fee
   std::optional<label_view> outbound = {};
   std::optional<label_view> return_ = {};  ///< of the latest return
   money withheld;                          ///< from the buyer's refunds, for return labels
   /// The postage paid from the earning, and from the seller's balance. Hidden from the buyer.
   std::optional<money> postage = {};
   std::optional<money> from_balance = {};
+  std::optional<money> return_price = {};  ///< of the label of the latest return
+  /// The part of the refunds that the buyer gets when the seller has credit again.
+  std::optional<money> waiting_refund = {};
 };
 RESALEHUB_DESCRIBE(label_view, shipment_id, status)
-RESALEHUB_DESCRIBE(labels_view, parcel, price, outbound, return_, withheld, postage, from_balance)
+RESALEHUB_DESCRIBE(labels_view, parcel, price, outbound, return_, withheld, postage, from_balance,
+                   return_price, waiting_refund)
 
 }  // namespace resalehub::order

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
-#include "actors/money/balance.hpp"
+#include "actors/catalog/delivery_ways.hpp"
 #include "actors/shipping/shipment.hpp"
 #include "actors/trade/order_amounts.hpp"
+#include "actors/trade/order_shares.hpp"
+#include "actors/trade/safeguards/order_credit.hpp"
 #include "base/utf8.hpp"
 #include "base/variant.hpp"
 
@@ -78,7 +80,13 @@ void buy_label(draft& d, std::uint32_t number, bool is_paid_by_buyer) {
                                    .currency = sold.total.currency,
                                    .silence_ms = sold.terms.receive_ms},
                        .attempt = link.attempts};
-  if (wanted.details.is_return) wanted.details.terms.pickup_point.reset();
+  if (wanted.details.is_return) {
+    wanted.details.terms.pickup_point.reset();
+    if (const auto& smaller = d.s.latest_return.value().label) {
+      wanted.details.terms = smaller->parcel;
+      link.price = smaller->price;
+    }
+  }
   d.add_effect(send_to<std::variant<shipment::buy>>(link.id, wanted));
   store_label(d, number, link);
 }
@@ -115,7 +123,17 @@ bool adopt_label(draft& d, std::uint32_t number, const parcel& sent) {
   return link.is_followed;
 }
 
-std::int64_t postage_debt_of(const state& s) { return ledger::shares_of(sale_of(s)).postage_debt; }
+/// Ends the tracking of a label whose recipient has confirmed the receipt with this decision.
+void report_receipt(const state& before, draft& d) {
+  const label_link* link = nullptr;
+  if (d.action == action<confirm_receipt> && d.s.phase != before.phase) link = followed_label(d.s);
+  if (d.action == action<receive_return> && before.phase == phase::return_shipped)
+    link = find_return_label(before);
+  if (link == nullptr || !link->is_followed || link->reported.phase == shipment::phase::delivered ||
+      d.ctx.format < shipment::note_receipt::since_format)
+    return;
+  d.add_effect(send_to<std::variant<shipment::note_receipt>>(link->id, shipment::note_receipt{}));
+}
 
 }  // namespace
 
@@ -145,6 +163,48 @@ bool is_label_retry(const state& s, const command& c) {
 }
 
 bool has_unscanned_label(const state& s) { return is_label_waiting(find_label(s, outbound_label)); }
+
+bool has_return_label(const state& s) { return !may_buy_label(find_return_label(s)); }
+
+bool has_unvoided_label(const state& s) {
+  return s.labels && std::ranges::any_of(s.labels->links, [](const auto& one) {
+           return !one.second.is_paid_by_buyer && one.second.may_cost() && !one.second.is_used();
+         });
+}
+
+bool is_return_undelivered(const state& s) {
+  const auto* link = s.phase == phase::return_shipped ? find_return_label(s) : nullptr;
+  if (link == nullptr || !link->is_followed) return false;
+  const auto status = link->reported.phase;
+  return status == shipment::phase::returned ||
+         (s.details.terms.safeguards && status != shipment::phase::delivered);
+}
+
+std::int64_t price_of_label(const state& s, const label_link& link) {
+  return link.price.value_or(s.details.delivery_fee);
+}
+
+std::int64_t price_of_return_label(const state& s) {
+  const bool is_smaller = s.latest_return && s.latest_return->label;
+  return is_smaller ? s.latest_return->label->price : s.details.delivery_fee;
+}
+
+/// The table may have changed since the purchase, so the label never costs more than that one.
+void fit_return_label(const draft& d, return_case& approved) {
+  const auto& sold = d.s.details;
+  if (!sold.terms.safeguards || !sold.label || !sold.address) return;
+  std::vector<delivery_item> items;
+  for (const auto& line : sold.lines)
+    if (const auto quantity = quantity_of(approved.items, line.number); quantity > 0)
+      items.push_back({.terms = line.delivery, .quantity = quantity});
+  const auto ways = find_delivery_ways(d.ctx.settings.get(), items, sold.total.currency,
+                                       sold.address->country.value);
+  approved.label.reset();
+  if (!ways.parcel || ways.options.empty()) return;
+  const auto price = ways.options.front().price.value.amount;
+  if (price < sold.delivery_fee && ways.parcel->weight_g < sold.label->weight_grams)
+    approved.label = smaller_label{.parcel = label_terms_of(*ways.parcel), .price = price};
+}
 
 bool is_parcel_lost(const state& s) {
   const auto* link = followed_label(s);
@@ -190,16 +250,20 @@ bool follow_shipment(draft& d, const report_shipment& report) {
   link.reported = report;
   const bool has_come_back = report.phase == shipment::phase::returned;
   link.was_undelivered |= has_come_back || report.phase == shipment::phase::lost;
+  if (report.phase == shipment::phase::delivered && d.s.phase != phase::cancelled)
+    link.was_undelivered = false;
   const bool has_left = shipment::is_scanned(report.phase) && is_label_needed(d.s, number);
   link.is_followed |= has_left;
   store_label(d, number, link);
 
   if (number != outbound_label) {
-    if (!has_left) return false;
-    return_changed e{d.s.latest_return.value()};
-    e.latest.shipment = parcel_with(link);
-    d.add(std::move(e));
-    take_parcel_step(d, phase::return_shipped, milestone::return_shipped);
+    if (has_left) {
+      return_changed e{d.s.latest_return.value()};
+      e.latest.shipment = parcel_with(link);
+      d.add(std::move(e));
+      take_parcel_step(d, phase::return_shipped, milestone::return_shipped);
+    }
+    if (has_come_back && number == return_label_number(d.s)) end_undelivered_return(d);
     return false;
   }
   if (has_left) {
@@ -217,12 +281,20 @@ bool follow_shipment(draft& d, const report_shipment& report) {
 
 void end_undelivered(draft& d) { take_parcel_step(d, phase::cancelled, milestone::cancelled); }
 
+/// The buyer may have the items, or the seller may have refused the parcel. So the return counts as
+/// rejected, and the buyer can dispute that.
+bool end_undelivered_return(draft& d) {
+  if (!is_return_undelivered(d.s) || d.ctx.format < 8) return false;
+  d.follow(milestone::return_undelivered);
+  return true;
+}
+
 std::int64_t withhold_return_postage(draft& d, std::int64_t amount) {
   if (!d.s.labels) return amount;
   labels_changed e{*d.s.labels};
   auto owed = -e.labels.withheld;
   for (const auto& [number, link] : e.labels.links)
-    if (link.is_paid_by_buyer && link.is_used()) owed += d.s.details.delivery_fee;
+    if (link.is_paid_by_buyer && link.is_used()) owed += price_of_label(d.s, link);
   const auto kept = std::min(owed, amount);
   if (kept <= 0) return amount;
   e.labels.withheld += kept;
@@ -246,12 +318,7 @@ void update_labels(const state& before, draft& d) {
   for (const auto& [number, link] : links)
     if (!link.is_given_up && !link.is_used() && !is_label_needed(d.s, number))
       give_up_label(d, number, link);
-
-  const money change{postage_debt_of(d.s) - postage_debt_of(before), d.s.details.total.currency};
-  if (change.amount != 0)
-    d.add_effect(send_to<std::variant<balance::charge_postage>>(
-        balance::derive_id(d.s.details.seller),
-        balance::charge_postage{.shipment = links.rbegin()->second.id, .cost = change}));
+  report_receipt(before, d);
 }
 
 std::optional<labels_view> labels_view_of(const state& s, role who) {
@@ -271,10 +338,12 @@ std::optional<labels_view> labels_view_of(const state& s, role who) {
                   .outbound = shown(find_label(s, outbound_label)),
                   .return_ = shown(find_return_label(s)),
                   .withheld = {withheld_postage(s), unit}};
+  if (return_label_number(s)) out.return_price = money{price_of_return_label(s), unit};
+  if (const auto waiting = refunds_without_credit(s)) out.waiting_refund = money{waiting, unit};
   if (who == role::buyer) return out;
   const auto shares = ledger::shares_of(sale_of(s));
-  out.postage =
-      money{shares.postage_held + shares.postage - shares.postage_debt - out.withheld.amount, unit};
+  const auto withheld = posted_withheld_postage(s);
+  out.postage = money{shares.postage_held + shares.postage - shares.postage_debt - withheld, unit};
   out.from_balance = money{shares.postage_debt, unit};
   return out;
 }

@@ -8,6 +8,7 @@
 #include "actors/trade/order_draft.hpp"
 #include "actors/trade/order_labels.hpp"
 #include "actors/trade/order_shares.hpp"
+#include "actors/trade/safeguards/order_credit.hpp"
 
 namespace resalehub::order {
 namespace {
@@ -97,10 +98,24 @@ void refund_amount(draft& d, std::int64_t amount, refund_cause cause) {
   auto entry = refund_entry(d, amount, cause);
   entry.refund_id = d.ctx.make_id<refund_id>(d.s.id.slot, d.s.version);
   d.add(refund_requested{.entry = entry});
-  d.made.effects.push_back(send_to<payment::command>(
-      d.s.details.payment.value(), payment::request_refund{.id = *entry.refund_id,
-                                                           .amount = *entry.amount,
-                                                           .reason = std::string{name_of(cause)}}));
+  send_or_queue_refund(d, entry);
+}
+
+void assign_refunded_parts(const state& before, draft& d) {
+  const auto& s = d.s;
+  if (d.ctx.format < 8 || !s.counts_parts) return;
+  const auto withheld = [](const state& one) { return one.labels ? one.labels->withheld : 0; };
+  const refunded_parts parts{.items = without(s.refunded_items, before.refunded_items),
+                             .shipping = s.refunded_shipping - before.refunded_shipping,
+                             .withheld = withheld(s) - withheld(before),
+                             .surcharges = without(s.surcharges.value_or(quantities{}),
+                                                   before.surcharges.value_or(quantities{}))};
+  if (parts == refunded_parts{}) return;
+  // A remainder can follow a chargeback, whose money has gone back already.
+  for (auto n = s.history.size(); n > before.history.size(); --n)
+    if (const auto& entry = s.history[n - 1];
+        entry.refund_id && entry.cause != refund_cause::remainder)
+      return d.add(parts_assigned{.refund = *entry.refund_id, .parts = parts});
 }
 
 void mark_refunded(draft& d, const quantities& items, bool restock) {

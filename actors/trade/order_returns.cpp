@@ -5,16 +5,11 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/trade/order_amounts.hpp"
 #include "actors/trade/order_draft.hpp"
+#include "actors/trade/order_labels.hpp"
 #include "actors/trade/sellers/withdrawal.hpp"
 
 namespace resalehub::order {
 namespace {
-
-quantities without(quantities all, const quantities& part) {
-  for (const auto& [number, quantity] : part) all[number] -= quantity;
-  std::erase_if(all, [](const auto& one) { return one.second == 0; });
-  return all;
-}
 
 refusal choose_return_address(draft& d, const user::address& to, const std::string& pointer) {
   TRY_VOID(user::check_address(to, pointer));
@@ -33,6 +28,7 @@ void offer_return_address(draft& d, const std::optional<user::address>& saved) {
 refusal start_return(draft& d, postage_payer payer) {
   return_changed e{*d.s.latest_return};
   e.latest.postage_paid_by = payer;
+  fit_return_label(d, e.latest);
   d.add(std::move(e));
   return d.advance(milestone::return_approved);
 }

@@ -1,6 +1,7 @@
 #include "actors/trade/order_shares.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "actors/trade/order_amounts.hpp"
 
@@ -22,7 +23,7 @@ struct piece_sums {
 
 /// Prices the order as if the pieces `refunded` had never been sold.
 piece_sums sums_without(const quantities& refunded, const details& sold,
-                        const std::vector<sale_line>& lines) {
+                        const std::vector<sale_line>& lines, const quantities& surcharges = {}) {
   const market::fee_formula commission{.percent_bp = sold.terms.commission_bp};
   piece_sums sums;
   std::vector<market::sold_pieces> pieces;
@@ -33,7 +34,9 @@ piece_sums sums_without(const quantities& refunded, const details& sold,
     // This rounds like `refund_for_items`.
     const auto kept_of = [&](std::int64_t all) { return all - all * gone / quantity; };
     const auto [by_seller, by_marketplace] = discount_on(sold, line);
-    const auto price = kept_of(line.item.unit_price.amount * quantity - by_seller - by_marketplace);
+    const auto price =
+        kept_of(line.item.unit_price.amount * quantity - by_seller - by_marketplace) +
+        quantity_of(surcharges, line.number) * (quantity - gone);
     const auto coupon = kept_of(by_marketplace);
     sums.price += price;
     sums.coupon += coupon;
@@ -46,12 +49,34 @@ piece_sums sums_without(const quantities& refunded, const details& sold,
   return sums;
 }
 
+piece_sums sums_of_unrefunded(const state& s, const std::vector<sale_line>& lines) {
+  return sums_without(s.refunded_items, s.details, lines, s.surcharges.value_or(quantities{}));
+}
+
+/// Returns the seller's fee on this much of the delivery fee. A seller's own postage above the
+/// limit of the safeguards bears the percentages of both sides, as a price would.
+std::int64_t fee_on_postage(const details& sold, const std::vector<sale_line>& lines,
+                            std::int64_t postage) {
+  const auto& guards = sold.terms.safeguards;
+  if (!guards || sold.label || postage <= guards->postage_without_fee) return 0;
+  const auto percent_of = [](const auto& formula) { return formula ? formula->percent_bp : 0; };
+  market::fee_formula highest;
+  for (const auto& line : lines)
+    highest.percent_bp = std::max(
+        highest.percent_bp, line.fees ? percent_of(line.fees->seller) + percent_of(line.fees->buyer)
+                                      : sold.terms.commission_bp);
+  return market::seller_fee(
+      std::array{market::sold_pieces{.formula = highest,
+                                     .quantity = 1,
+                                     .amount = postage - guards->postage_without_fee}});
+}
+
 /// Returns what is left while only a part of the money for the refunded parts has gone back. The
 /// price is not computed.
 piece_sums sums_during_refund(const state& s, const std::vector<sale_line>& lines) {
   const auto owed = paid_for_refunded_parts(s);
   const auto all = sums_without({}, s.details, lines);
-  auto kept = sums_without(s.refunded_items, s.details, lines);
+  auto kept = sums_of_unrefunded(s, lines);
   for (const auto member : {&piece_sums::coupon, &piece_sums::commission, &piece_sums::buyer_fee})
     kept.*member += fraction_of(all.*member - kept.*member, owed - returned_amount(s), owed);
   return kept;
@@ -62,9 +87,9 @@ piece_sums sums_during_refund(const state& s, const std::vector<sale_line>& line
 /// not computed.
 piece_sums sums_after_reduction(const state& s, const std::vector<sale_line>& lines,
                                 std::int64_t reduction) {
-  auto kept = sums_without(s.refunded_items, s.details, lines);
+  auto kept = sums_of_unrefunded(s, lines);
   if (reduction == 0) return kept;
-  const auto real = sums_without(s.refunded_items, s.details, s.details.lines);
+  const auto real = sums_of_unrefunded(s, s.details.lines);
   const auto of_seller = real.price + s.details.delivery_fee - s.refunded_shipping;
   const auto value = real.price + real.coupon + real.buyer_fee;
   const auto from_fee = std::max(fraction_of(real.buyer_fee, std::min(reduction, value), value),
@@ -88,7 +113,9 @@ ledger::sale_shares shares_by_parts(const state& s, const std::vector<sale_line>
   };
   const auto kept = kept_with(lines);
   const auto without_fee = paid - kept_with(s.details.lines).buyer_fee;
-  const auto commission = std::min(kept.commission, without_fee + kept.coupon);
+  const auto postage = std::min(s.details.delivery_fee - s.refunded_shipping, without_fee);
+  const auto commission = std::min(kept.commission + fee_on_postage(s.details, lines, postage),
+                                   without_fee + kept.coupon);
   return {.paid = without_fee + kept.buyer_fee,
           .marketplace_discount = kept.coupon,
           .earning = without_fee + kept.coupon - commission,
@@ -111,13 +138,13 @@ std::int64_t returned_buyer_fee(const state& s, const std::vector<sale_line>& li
                            s.details.total.amount - paid_for_refunded);
 }
 
-/// Moves the postage out of the earning. A used label costs the delivery fee whatever is refunded
+/// Moves the postage out of the earning. A used label costs its price whatever is refunded
 /// later; otherwise two people could send parcels for free by refunding each order.
 void take_postage(ledger::sale_shares& shares, const state& s) {
-  const auto fee = s.details.delivery_fee;
   const label_state none;
   const auto& labels = s.labels ? *s.labels : none;
-  const auto pay = [&](bool may_owe) {
+  const auto pay = [&](const label_link& link, bool may_owe) {
+    const auto fee = link.price.value_or(s.details.delivery_fee);
     const auto covered = std::min(fee, shares.earning);
     const auto debt = may_owe ? fee - covered : 0;
     shares.earning -= covered;
@@ -126,20 +153,33 @@ void take_postage(ledger::sale_shares& shares, const state& s) {
   };
   const auto outbound = labels.links.find(0);
   if (outbound != labels.links.end() && outbound->second.is_used()) {
-    pay(!outbound->second.was_undelivered);
+    pay(outbound->second, !outbound->second.was_undelivered);
   } else if (!labels.is_sent_without_label) {
-    shares.postage_held = std::min(fee, shares.earning);
+    shares.postage_held = std::min(s.details.delivery_fee, shares.earning);
     shares.earning -= shares.postage_held;
   }
   for (const auto& [number, link] : labels.links)
-    if (number > 0 && link.is_used() && !link.is_paid_by_buyer) pay(true);
+    if (number > 0 && link.is_used() && !link.is_paid_by_buyer) pay(link, true);
   shares.paid += withheld_postage(s);
   shares.postage += withheld_postage(s);
 }
 
-}  // namespace
+/// Returns the state in which the parts of the pending refunds are still sold, if there are any.
+std::optional<state> before_pending_refunds(const state& s) {
+  std::optional<state> earlier;
+  if (!s.parts_by_refund) return earlier;
+  for (const auto& [id, parts] : *s.parts_by_refund) {
+    if (!is_pending(s, id)) continue;
+    if (!earlier) earlier = s;
+    earlier->refunded_items = without(earlier->refunded_items, parts.items);
+    earlier->refunded_shipping -= parts.shipping;
+    if (auto& labels = earlier->labels) labels->withheld -= parts.withheld;
+    if (auto& surcharges = earlier->surcharges) surcharges = without(*surcharges, parts.surcharges);
+  }
+  return earlier;
+}
 
-ledger::sale sale_with_fees_of(const state& s, const std::vector<sale_line>& lines) {
+ledger::sale sale_of_settled(const state& s, const std::vector<sale_line>& lines) {
   const auto& sold = s.details;
   const auto all = sums_without({}, sold, lines);
   ledger::sale sale{
@@ -147,7 +187,7 @@ ledger::sale sale_with_fees_of(const state& s, const std::vector<sale_line>& lin
       .seller = sold.seller,
       .paid = {sold.total.amount - buyer_fee_of(sold.lines) + all.buyer_fee, sold.total.currency},
       .marketplace_discount = all.coupon,
-      .commission = all.commission,
+      .commission = all.commission + fee_on_postage(sold, lines, sold.delivery_fee),
       .is_undone = s.phase == phase::cancelled || s.phase == phase::refunded,
       .buyer_fee = all.buyer_fee};
   if (s.counts_parts || sold.label) {
@@ -163,18 +203,34 @@ ledger::sale sale_with_fees_of(const state& s, const std::vector<sale_line>& lin
   return sale;
 }
 
+}  // namespace
+
+ledger::sale sale_with_fees_of(const state& s, const std::vector<sale_line>& lines) {
+  const auto earlier = before_pending_refunds(s);
+  return sale_of_settled(earlier ? *earlier : s, lines);
+}
+
 ledger::sale sale_of(const state& s) {
   if (s.imported)
     return {.payment = {}, .seller = s.details.seller, .paid = {0, s.details.total.currency}};
   return s.phase == phase::absent ? ledger::sale{} : sale_with_fees_of(s, s.details.lines);
 }
 
+std::int64_t posted_withheld_postage(const state& s) {
+  const auto earlier = before_pending_refunds(s);
+  return withheld_postage(earlier ? *earlier : s);
+}
+
+ledger::sale_shares shares_after_refunds(state s) {
+  s.reported.refunded += pending_refunds(s);
+  s.reported.refunding = 0;
+  s.history.clear();
+  s.parts_by_refund.reset();
+  return ledger::shares_of(sale_of(s));
+}
+
 money earning_after_refunds(const state& s) {
-  auto settled = s;
-  settled.reported.refunded += pending_refunds(s);
-  settled.reported.refunding = 0;
-  settled.history.clear();
-  return {ledger::shares_of(sale_of(settled)).earning, s.details.total.currency};
+  return {shares_after_refunds(s).earning, s.details.total.currency};
 }
 
 }  // namespace resalehub::order

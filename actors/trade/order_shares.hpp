@@ -2,7 +2,8 @@
 /// Computes what the seller and the marketplace keep of an order (docs/market/fees.md#refunds).
 /// Money that has gone back counts first for the refunded pieces and the refunded delivery fee; any
 /// further money lowers the price of the other pieces. The shares follow from the totals, so many
-/// small refunds end exactly like one large one. Pure functions, any thread.
+/// small refunds end exactly like one large one. A refund changes nothing until its money has gone
+/// back. Pure functions, any thread.
 
 #include "actors/trade/order.hpp"
 
@@ -12,6 +13,10 @@ namespace resalehub::order {
 /// same pieces and the same share of the rest count as refunded.
 ledger::sale sale_with_fees_of(const state& s, const std::vector<sale_line>& lines);
 
+/// Returns `withheld_postage` without that of pending refunds, as the shares have it.
+std::int64_t posted_withheld_postage(const state& s);
+/// Returns the shares that are left when all pending refunds are paid.
+ledger::sale_shares shares_after_refunds(state s);
 /// Returns the earning that is left when all pending refunds are paid.
 money earning_after_refunds(const state& s);
 

@@ -4,6 +4,7 @@
 
 #include "actors/trade/order_amounts.hpp"
 #include "actors/trade/order_labels.hpp"
+#include "actors/trade/safeguards/order_credit.hpp"
 #include "actors/trade/sellers/withdrawal.hpp"
 
 namespace resalehub::order {
@@ -65,6 +66,8 @@ earning::order_stage stage_of(const state& s) {
   if (s.reported.is_chargeback_open || s.reported.is_under_inquiry || pending_refunds(s) > 0)
     return contested;
   if (s.phase == phase::received && s.details.terms.holds_until_completed) return open;
+  if (s.phase == phase::completed && s.details.terms.safeguards && has_unvoided_label(s))
+    return open;
   if (awaits_seller(s) || s.phase == phase::shipped || s.phase == phase::delivered) return open;
   const bool is_kept =
       s.phase == phase::received || s.phase == phase::completed || s.phase == phase::closed;
@@ -91,6 +94,8 @@ std::vector<std::string> allowed_actions(const state& s, role who) {
   if (s.reported.is_chargeback_open || is_fully_refunded(s)) std::erase(names, action<refund>);
   restrict_label_actions(s, who, names);
   restrict_by_seller_kind(s, names);
+  std::erase_if(names,
+                [&](const auto& name) { return safeguard_against(s, who, name) != nullptr; });
   return names;
 }
 

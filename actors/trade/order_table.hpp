@@ -111,6 +111,8 @@ inline constexpr auto table = make_state_machine<phase>({
     {phase::return_shipped, action<open_dispute>, role::seller, phase::disputed},
     {phase::return_shipped, action<open_dispute>, role::staff, phase::disputed},
     {phase::return_shipped, action<expire>, role::system, phase::received},
+    // The parcel goes back to the buyer, or has not arrived by the deadline.
+    {phase::return_shipped, action<advanced>, role::system, phase::return_rejected},
     {phase::return_shipped, action<fully_refunded>, role::system, phase::refunded},
 
     {phase::disputed, action<end_dispute>, role::saga, phase::received},

@@ -11,8 +11,16 @@
 #include "base/data_format.hpp"
 #include "base/described.hpp"
 #include "base/time.hpp"
+#include "base/type_traits.hpp"
 
 namespace resalehub::order {
+
+/// The amounts of `market::safeguard_settings` at the start of the checkout.
+struct frozen_safeguards {
+  std::int64_t postage_without_fee = 0;
+  std::int64_t coupon_budget = 0;
+};
+RESALEHUB_DESCRIBE(frozen_safeguards, postage_without_fee, coupon_budget)
 
 struct terms {
   /// The seller's fee, in hundredths of a percent, for the lines without `sale_line::fees`.
@@ -26,11 +34,12 @@ struct terms {
   std::optional<balance::first_sales_hold> first_sales = {};
   /// The listings have no way of delivery. It is set only if the order has an address all the same.
   bool is_delivery_arranged = false;
+  since_format<8, frozen_safeguards> safeguards = {};  ///< empty: they were off
   static constexpr std::string_view packed_only_if_set[] = {"holds_until_completed", "first_sales",
                                                             "is_delivery_arranged"};
 };
 RESALEHUB_DESCRIBE(terms, commission_bp, ship_ms, receive_ms, return_ms, hold_ms,
-                   holds_until_completed, first_sales, is_delivery_arranged)
+                   holds_until_completed, first_sales, is_delivery_arranged, safeguards)
 
 struct dispute_terms {
   milliseconds response_ms;

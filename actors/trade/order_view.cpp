@@ -44,6 +44,8 @@ state amounts_of(const state& s) {
   amounts.refunded_shipping = s.refunded_shipping;
   amounts.labels = s.labels;
   amounts.imported = s.imported;
+  amounts.parts_by_refund = s.parts_by_refund;
+  amounts.surcharges = s.surcharges;
   if (amounts.details.label) amounts.details.label->pickup_point.reset();
   return amounts;
 }
@@ -141,10 +143,9 @@ view view_of(const state& s, const entity_id& viewer) {
   }
   if (s.latest_return) out.return_ = return_of(s, who);
   if (!s.disputes.empty()) out.dispute_id = s.disputes.back();
-  if (s.deadline)
-    out.timers = {
-        {.type = is_parcel_lost(s) ? milestone::cancelled : milestone_at_deadline(s.phase),
-         .due_at = *s.deadline}};
+  auto next = is_parcel_lost(s) ? milestone::cancelled : milestone_at_deadline(s.phase);
+  if (is_return_undelivered(s)) next = milestone::return_undelivered;
+  if (s.deadline) out.timers = {{.type = next, .due_at = *s.deadline}};
   if (s.imported) show_as_imported(s, who, out);
   return out;
 }

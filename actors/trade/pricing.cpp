@@ -87,11 +87,8 @@ void grant_bundle_discounts(std::vector<sale_line>& lines,
     std::int64_t pieces = 0;
     for (const auto& line : lines)
       if (line.item.seller_id == seller) pieces += line.item.quantity;
-    std::int64_t percent = 0;
-    for (const auto& tier : list.tiers)
-      if (pieces >= tier.items_min.value) percent = tier.percent_off.value;
     for (auto& line : lines)
-      if (line.item.seller_id == seller) line.bundle_percent_off = percent;
+      if (line.item.seller_id == seller) line.bundle_percent_off = list.percent_off_for(pieces);
   }
 }
 

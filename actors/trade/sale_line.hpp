@@ -11,6 +11,7 @@
 #include "actors/catalog/shipping.hpp"
 #include "actors/entity/ids.hpp"
 #include "actors/market/fee_formula.hpp"
+#include "actors/trade/bundle_discount.hpp"
 #include "base/described.hpp"
 #include "base/money.hpp"
 
@@ -39,14 +40,16 @@ struct sale_line {
   /// The seller's discount for the number of items, in percent. A cart does not store it.
   std::int64_t bundle_percent_off = 0;
   std::optional<std::uint32_t> edition = {};    ///< see actors/catalog/edition.hpp; empty: 0
-  std::optional<delivery_terms> delivery = {};  ///< of the listing; only a checkout has it
+  std::optional<delivery_terms> delivery = {};  ///< of the listing; see `freeze_delivery`
   /// The same in all lines of a seller. Empty in a cart, and if the seller has declared no kind.
   std::optional<resalehub::seller_terms> seller_terms = {};
+  /// The seller's discounts, if a withdrawal counts `bundle_percent_off` again.
+  since_format<8, bundle_discount::tier_list> bundle_tiers = {};
   static constexpr std::string_view packed_only_if_set[] = {
       "category", "fees", "bundle_percent_off", "edition", "delivery", "seller_terms"};
 };
 RESALEHUB_DESCRIBE(sale_line, number, item, category, fees, bundle_percent_off, edition, delivery,
-                   seller_terms)
+                   seller_terms, bundle_tiers)
 
 /// Returns the buyer's fee for one piece, in minor units.
 std::int64_t unit_buyer_fee(const sale_line& line);

@@ -1,12 +1,13 @@
 #include "actors/verify/invoice_checks.hpp"
 
+#include <algorithm>
 #include <map>
 
 #include "actors/accounting/billing.hpp"
 #include "actors/accounting/invoice_series.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/promotion/campaign.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order_amounts.hpp"
 
 namespace resalehub::verify {
 namespace {
@@ -36,22 +37,44 @@ std::map<std::string, std::int64_t> parts_of_total(const std::string& month,
           {"gross" + suffix, total.amount.gross.amount}};
 }
 
-/// Each line's VAT must be within half a minor unit of the exact one.
-bool has_right_amounts(const accounting::invoice& one) {
-  __extension__ using wide = __int128;
+bool has_right_sums(const accounting::invoice& one) {
   auto [net, vat, gross] = one.total;
   const bool is_credit_note = one.kind == accounting::invoice_kind::credit_note;
   if (is_credit_note != (gross.amount < 0)) return false;
   for (const auto& [fee, count, amount] : one.lines) {
-    const wide whole = 10'000 + one.vat_bp;
-    const auto error = 2 * (whole * amount.vat.amount - wide{amount.gross.amount} * one.vat_bp);
-    if (error > whole || -error > whole) return false;
     if (amount.net.amount + amount.vat.amount != amount.gross.amount) return false;
     net.amount -= amount.net.amount;
     vat.amount -= amount.vat.amount;
     gross.amount -= amount.gross.amount;
   }
   return net.amount == 0 && vat.amount == 0 && gross.amount == 0;
+}
+
+/// Returns true if the VAT is within half a minor unit of the exact one.
+bool has_rounded_vat(const accounting::taxed_amount& amount, std::int64_t vat_bp) {
+  __extension__ using wide = __int128;
+  const wide whole = 10'000 + vat_bp;
+  const auto error = 2 * (whole * amount.vat.amount - wide{amount.gross.amount} * vat_bp);
+  return error <= whole && -error <= whole;
+}
+
+/// Invoiced amounts less their credit notes, by month of supply, currency and fee.
+using invoiced_rests = std::map<std::string, accounting::taxed_amount>;
+
+/// Adds the document to `rests`. If it must add up, it may leave neither a negative net nor a
+/// negative VAT, and only taking all that is left of one of them excuses another rounding.
+bool has_right_vat(const accounting::invoice& one, bool must_add_up, invoiced_rests& rests) {
+  bool is_right = true;
+  for (const auto& [fee, count, amount] : one.lines) {
+    auto& left = rests[name_of_fee({}, one.supplied_in, amount.gross.currency, fee)];
+    accounting::add_amount(left, amount);
+    const auto least = std::min(left.net.amount, left.vat.amount);
+    const bool is_rounded = has_rounded_vat(amount, one.vat_bp);
+    // An earlier release could post more of a fee as refunded than as charged.
+    if (!must_add_up || left.gross.amount < 0) is_right &= is_rounded;
+    else is_right &= least == 0 || (least > 0 && is_rounded);
+  }
+  return is_right;
 }
 
 }  // namespace
@@ -63,8 +86,7 @@ void invoice_checks::add_entity(const audited_entity& entity, pass when) {
   } else if (invoice_series_id::has_same_kind(id)) {
     add_series(entity);
   } else if (order_id::has_same_kind(id)) {
-    const auto sale = order::sale_of(state_for_invoices<order::state>(entity));
-    sums_.add_claim({id, topic::posted_fees}, ledger::shares_of(sale).fees());
+    add_order(entity);
   } else if (earning_id::has_same_kind(id)) {
     const auto s = state_for_invoices<earning::state>(entity);
     if (!s.past) sums_.add_term({s.order, topic::statement_source, to_text(s.latest.seller)}, 1);
@@ -77,6 +99,7 @@ void invoice_checks::add_entity(const audited_entity& entity, pass when) {
 void invoice_checks::add_billing(const audited_entity& entity) {
   billing_ = entity.id;
   const auto s = state_for_invoices<billing::state>(entity);
+  if (s.upgraded_at) upgraded_at_ = *s.upgraded_at;
   for (const auto& [month, one] : s.months) {
     if (!one.closed_at) continue;
     closed_months_.insert(month);
@@ -84,6 +107,15 @@ void invoice_checks::add_billing(const audited_entity& entity) {
       for (const auto& [part, value] : parts_of_total(month, total))
         sums_.add_claim({billing_, topic::invoice_total, part}, value);
   }
+}
+
+void invoice_checks::add_order(const audited_entity& entity) {
+  const auto s = state_for_invoices<order::state>(entity);
+  sums_.add_claim({entity.id, topic::posted_fees}, ledger::shares_of(order::sale_of(s)).fees());
+  if (!upgraded_at_ || s.details.placed_at < *upgraded_at_) return;
+  if (!order::is_fully_refunded(s) || order::pending_refunds(s) > 0) return;
+  for (const auto* fee : {"commission", "buyer's fee"})
+    sums_.add_claim({entity.id, topic::fee_after_refund, fee}, 0);
 }
 
 void invoice_checks::add_series(const audited_entity& entity) {
@@ -95,13 +127,16 @@ void invoice_checks::add_series(const audited_entity& entity) {
   sums_.add_term({billing_, topic::series_owners, prefix}, 1);
   sums_.add_claim({billing_, topic::series_owners, prefix}, 1, {entity.id});
   std::map<std::string, std::int64_t> invoiced;
+  invoiced_rests rests;
   std::uint64_t position = 0;
   for (const auto& one : s.documents) {
     const auto digits = std::to_string(++position);
     auto expected = prefix + '-';
     expected.append(4 - std::min<std::size_t>(digits.size(), 4), '0').append(digits);
     if (one.number != expected) violate("the series has " + one.number + " for " + expected);
-    if (!has_right_amounts(one)) violate("the amounts of " + one.number + " do not add up");
+    const bool must_add_up = s.rounded_alone && position > *s.rounded_alone;
+    if (!has_right_vat(one, must_add_up, rests) || !has_right_sums(one))
+      violate("the amounts of " + one.number + " do not add up");
     if (!closed_months_.contains(one.month)) continue;
     for (const auto& line : one.lines)
       invoiced[name_of_fee(one.month, one.supplied_in, line.amount.gross.currency, line.fee)] +=
@@ -122,6 +157,11 @@ void invoice_checks::add_transaction(const ledger::transaction& one) {
   // The order's own shares check `change_of_sale`, which the billing uses as well.
   const auto fees = is_click ? -one.entries.front().amount : ledger::change_of_sale(one).fees;
   if (!is_click) sums_.add_term({one.source, topic::posted_fees}, fees);
+  if (!is_click && upgraded_at_) {
+    const auto buyer_part = one.buyer_fee ? one.buyer_fee->amount : 0;
+    sums_.add_term({one.source, topic::fee_after_refund, "commission"}, fees - buyer_part);
+    sums_.add_term({one.source, topic::fee_after_refund, "buyer's fee"}, buyer_part);
+  }
   if (closed_months_.empty()) return;
   if (is_click || sale_.source != one.source) sale_ = one;
   const auto month = posting_month(one.at);

@@ -19,11 +19,13 @@ class invoice_checks {
 
  private:
   void add_billing(const audited_entity& entity);
+  void add_order(const audited_entity& entity);
   void add_series(const audited_entity& entity);
   void add_source_of_statements(const ledger::transaction& one);
 
   comparisons& sums_;
   entity_id billing_;
+  std::optional<instant> upgraded_at_;  ///< see `billing::upgrade_noticed`
   std::set<std::string> closed_months_;
   ledger::transaction sale_ = {};  ///< the latest one
   entity_id claimed_source_;

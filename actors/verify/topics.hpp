@@ -51,6 +51,7 @@ enum class topic : std::uint8_t {
   invoice_total,
   series_owners,
   posted_fees,
+  fee_after_refund,
   statement_source,
   reported_sales,
   counted_sale,
@@ -160,6 +161,8 @@ constexpr topic_rule rule_of(topic which) {
       return {invoices_recounted, always, sum_is_wrong, "the number of people with the series {}"};
     case posted_fees:
       return {invoices_recounted, unchanged, sum_is_wrong, "the sum of the posted fees"};
+    case fee_after_refund:
+      return {invoices_recounted, unchanged, sum_is_wrong, "the {} of a fully refunded order"};
     case statement_source:
       return {statements_complete, at_rest, text_only, "the statements of {} lack this source"};
     case reported_sales:

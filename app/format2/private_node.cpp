@@ -42,8 +42,8 @@ result<done> private_node::start(const std::filesystem::path& directory, const o
                                    "--admin.port=0",
                                    "--links.port=0",
                                    "--log.level=error"};
-  for (const auto* size :
-       {&set.storage_free_min_bytes, &set.storage_state_cache_bytes, &set.entities_memory_bytes})
+  for (const auto* size : {&set.storage_free_min_bytes, &set.storage_state_cache_bytes,
+                           &set.entities_memory_bytes, &set.auth_argon2_memory_bytes})
     command.push_back("--" + std::string{size->name()} + '=' + std::to_string(**size));
   TRY(process, start_process(command, log_path_, environment.data()));
   process_ = process;

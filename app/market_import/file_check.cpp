@@ -122,6 +122,7 @@ class file_check {
       const auto line = origins[i].line;
       const auto& [refusal, identity, effect] = answer.outcomes[i];
       if (refusal) parts_.errors.add(line, *refusal);
+      for (const auto& one : identity.warnings) parts_.warnings.add(line, one.pointer, one.detail);
       if (!remember(
               batch.type, origins[i].id,
               {.line = line, .is_valid = !refusal, .id = identity.id, .facts = identity.facts}))

@@ -13,6 +13,7 @@ struct file_check_parts {
   sorted_file& file;
   batch_pipeline& pipeline;
   line_messages& errors;
+  line_messages& warnings;
   import_progress& progress;
   scratch_table& known_records;
   scratch_file_factory create_file;

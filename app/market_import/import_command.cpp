@@ -28,9 +28,10 @@ struct import_summary {
   bool dry_run = false;
   std::vector<record_counts> counts{};
   std::uint64_t repeated = 0;
-  std::uint64_t warnings = 0;
+  std::uint64_t warnings = 0;  ///< about pictures
+  std::uint64_t account_warnings = 0;
 };
-RESALEHUB_DESCRIBE(import_summary, dry_run, counts, repeated, warnings)
+RESALEHUB_DESCRIBE(import_summary, dry_run, counts, repeated, warnings, account_warnings)
 
 std::string format_import_summary(const import_summary& summary) {
   text_row head{"TYPE", "RECORDS", "CREATED", "UNCHANGED"};
@@ -47,6 +48,9 @@ std::string format_import_summary(const import_summary& summary) {
             " records were sent again. Those that had arrived count as unchanged.\n";
   if (summary.warnings > 0)
     text += "Pictures that were left out: " + std::to_string(summary.warnings) + ".\n";
+  if (summary.account_warnings > 0)
+    text += "Warnings about accounts that were here already: " +
+            std::to_string(summary.account_warnings) + ".\n";
   return text + (summary.dry_run ? "The file has no errors. Nothing was imported."
                                  : "The market has all records of the file.");
 }
@@ -83,15 +87,20 @@ class market_import_run {
                       ", because the market has changed since the check. The import has stopped: "
                       "correct the file, and run the same command again.",
                   exit_refused);
-    progress_.write(warnings_.format(options_.path));
+    progress_.write(format_warnings());
+    summary_.account_warnings = account_warnings_.count();
     summary_.warnings = warnings_.count();
     return print(options_.prints_json ? to_json(summary_) : format_import_summary(summary_));
   }
 
  private:
   int fail(const std::string& sentence, int exit_code) {
-    progress_.write(warnings_.format(options_.path) + errors_.format(options_.path));
+    progress_.write(format_warnings() + errors_.format(options_.path));
     return print_error(sentence, exit_code);
+  }
+
+  std::string format_warnings() const {
+    return warnings_.format(options_.path) + account_warnings_.format(options_.path);
   }
 
   std::string count_errors() const {
@@ -117,6 +126,7 @@ class market_import_run {
     return check_file({.file = file,
                        .pipeline = pipeline_,
                        .errors = errors_,
+                       .warnings = account_warnings_,
                        .progress = progress_,
                        .known_records = known_records,
                        .create_file = create_file,
@@ -202,6 +212,7 @@ class market_import_run {
   std::unique_ptr<scratch_file> plan_;
   line_messages errors_;
   line_messages warnings_;
+  line_messages account_warnings_;  ///< apart, so that lost pictures cannot displace a lost ban
   import_summary summary_;
 };
 

@@ -35,6 +35,7 @@ struct session_claims {
   std::uint64_t generation = 0;  ///< how often the session's tokens have been refreshed
   instant issued_at;
   instant expires_at;
+  bool is_api_key = false;  ///< `session` is then the number of the key
 
   /// A guest has an id, but neither an account nor a session.
   bool is_guest() const { return session == 0; }

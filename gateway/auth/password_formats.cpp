@@ -138,6 +138,18 @@ result<std::string> normalize_password_hash(std::string_view written,
       "the person signs in with a code");
 }
 
+bool costs_more_than(std::string_view hash, std::uint64_t memory_kib, std::uint64_t passes) {
+  if (is_bcrypt(hash)) {
+    constexpr std::uint64_t kib_per_round = 80;  // Argon2 fills about as much in the same time
+    const auto cost = parse_number<std::uint64_t>(hash.substr(4, 2)).value_or(0);
+    return (kib_per_round << std::min<std::uint64_t>(cost, 31)) > memory_kib * passes;
+  }
+  for (int part = 0; part < 3; ++part) take_hash_part(hash, '$');
+  const auto costs = read_argon2_costs(take_hash_part(hash, '$'));
+  return costs && (costs->memory_kib > memory_kib ||
+                   costs->memory_kib * costs->passes > memory_kib * passes);
+}
+
 bool is_password_of(const std::string& hash, std::string_view password) {
   if (is_bcrypt(hash)) return is_bcrypt_password_of(hash, password);
   return crypto_pwhash_str_verify(hash.c_str(), password.data(), password.size()) == 0;

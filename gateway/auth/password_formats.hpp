@@ -10,7 +10,7 @@
 
 namespace resalehub {
 
-/// Every guess of a password costs the work that its hash names, on the few threads that all
+/// Every guess of a password costs the work that its hash names, on a thread that other
 /// sign-ins share. The defaults allow about a second.
 struct password_cost_limits {
   std::uint64_t argon2_memory_kib = std::uint64_t{256} * 1024;
@@ -23,6 +23,9 @@ struct password_cost_limits {
 /// hash is not accepted, and does not quote it.
 result<std::string> normalize_password_hash(std::string_view written,
                                             const password_cost_limits& limits);
+
+/// Returns true if checking the hash takes more memory or time than Argon2 with these parameters.
+bool costs_more_than(std::string_view hash, std::uint64_t memory_kib, std::uint64_t passes);
 
 /// Blocks for as long as the hash demands. Of a password for bcrypt, 72 bytes count. libsodium must
 /// have been started.

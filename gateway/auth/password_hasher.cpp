@@ -24,7 +24,9 @@ bool is_easy_to_guess(const std::string& password) {
 class argon2_hasher final : public password_hasher {
  public:
   explicit argon2_hasher(const password_hashing_options& rules)
-      : rules_(rules), threads_(rules.threads, rules.queue_max) {
+      : rules_(rules),
+        threads_(rules.threads, rules.queue_max),
+        costly_thread_(1, rules.queue_max) {
     check(sodium_init() >= 0, "libsodium starts");
     unknown_account_hash_ = compute_hash("a password that no account has");
   }
@@ -57,7 +59,9 @@ class argon2_hasher final : public password_hasher {
     const bool account_exists = !hash.empty();
     const std::string& expected = account_exists ? hash : unknown_account_hash_;
     const auto work = [&] { same = is_password_of(expected, password); };
-    if (!co_await threads_.run(work)) co_return queue_full_problem();
+    const bool is_costly = costs_more_than(expected, rules_.memory_kib, rules_.passes);
+    auto* pool = is_costly ? &costly_thread_ : &threads_;
+    if (!co_await pool->run(work)) co_return queue_full_problem();
     co_return same&& account_exists;
   }
 
@@ -85,6 +89,8 @@ class argon2_hasher final : public password_hasher {
   password_hashing_options rules_;
   std::string unknown_account_hash_;
   worker_pool threads_;
+  /// For hashes that cost more than ours, so that guesses at them delay no other sign-in.
+  worker_pool costly_thread_;
 };
 
 }  // namespace

@@ -42,6 +42,18 @@ void append_little_endian_32(std::string& out, std::uint64_t number) {
 
 }  // namespace
 
+std::string gzip_whole(std::string_view text) {
+  std::string out{gzip_header};
+  z_stream stream{};
+  start_deflating(stream, Z_BEST_SPEED);
+  append_deflated(out, stream, text, Z_FINISH);
+  deflateEnd(&stream);
+  append_little_endian_32(out, crc32_z(0, as_zlib_bytes(text), text.size()));
+  append_little_endian_32(out, text.size());
+  out.shrink_to_fit();
+  return out;
+}
+
 page_ending::page_ending(std::string given)
     : text(std::move(given)), checksum(crc32_z(0, as_zlib_bytes(text), text.size())) {
   z_stream stream{};

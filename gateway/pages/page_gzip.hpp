@@ -13,6 +13,9 @@ struct z_stream_s;
 
 namespace resalehub {
 
+/// Returns the text as one file in the format gzip. Any thread.
+std::string gzip_whole(std::string_view text);
+
 /// A value, any thread.
 struct page_ending {
   explicit page_ending(std::string given);

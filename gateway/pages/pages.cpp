@@ -1,5 +1,7 @@
 #include "gateway/pages/pages.hpp"
 
+#include <boost/asio/co_spawn.hpp>
+
 #include "gateway/pages/addresses.hpp"
 #include "gateway/pages/market_look.hpp"
 #include "gateway/pages/old_addresses.hpp"
@@ -11,6 +13,7 @@
 #include "gateway/pages/visitor_api.hpp"
 #include "gateway/pages/web_files.hpp"
 #include "gateway/routing/content_negotiation.hpp"
+#include "gateway/server/client_address.hpp"
 
 namespace resalehub {
 namespace {
@@ -136,19 +139,33 @@ task<std::optional<http_response>> try_make_page_response(const page_visit& visi
   co_return framed_page_response(visit, 404, write_missing_page(visit));
 }
 
+// -- feeds and sitemaps ---------------------------------------------------------------------------
+
+/// A crawler may fetch all files of a large market in one go, but not again and again.
+std::optional<problem> check_crawler_rate(gateway_services& shared, const http_request& request) {
+  if (!shared.settings()->safeguards().on) return std::nullopt;
+  const bool is_feed = request.path == product_feed_path;
+  const rate_rule rule{.permits = is_feed ? 60 : 600, .window_s = 600};
+  const auto key = (is_feed ? "feed/" : "sitemap/") + client_limit_key(request);
+  const auto limit = shared.limits.take_by_rule(rule, key, shared.ports.clock.monotonic_us());
+  if (limit.allowed) return std::nullopt;
+  return rate_limited_problem(limit);
+}
+
 http_response response_or_problem(result<http_response> outcome, const http_request& request) {
   return outcome ? *std::move(outcome) : to_response(outcome.problem(), request);
 }
 
 }  // namespace
 
-struct shop_site::loop_caches {
-  page_cache pages;
+struct shop_site::crawler_caches {
+  crawler_files files;
   sitemap_cache sitemap;
 };
 
 shop_site::shop_site(std::size_t loop_count)
-    : caches_(std::make_unique<loop_caches[]>(loop_count)) {}
+    : caches_(std::make_unique<page_cache[]>(loop_count)),
+      crawlers_(std::make_unique<crawler_caches>()) {}
 
 shop_site::~shop_site() = default;
 
@@ -160,20 +177,37 @@ task<std::optional<http_response>> shop_site::respond(loop_state& loop,
   if (path == manifest_path || path == default_icon_path) co_return look_response(loop, request);
   if (const auto* file = find_web_file(path)) co_return file_response(request, *file);
 
+  if (path == product_feed_path || path == sitemap_index_path ||
+      (path.starts_with(sitemaps_folder) && path != pages_sitemap_path)) {
+    if (const auto refusal = check_crawler_rate(loop.shared, request))
+      co_return to_response(*refusal, request);
+    auto& first = loop.shared.first_loop();
+    const boost::asio::use_awaitable_t<loop_executor> resume_here;
+    auto response = co_await boost::asio::co_spawn(first.executor,
+                                                   respond_to_crawler(first, request), resume_here);
+    co_return response;
+  }
+
   std::size_t number = 0;
   while (loop.shared.loops[number].get() != &loop) ++number;
-  auto& caches = caches_[number];
-  const page_visit visit{loop, caches.pages, request};
+  const page_visit visit{loop, caches_[number], request};
   if (path == robots_path) co_return robots_response(visit);
-  if (path == product_feed_path)
-    co_return response_or_problem(co_await product_feed_response(visit), request);
-  if (path == sitemap_index_path)
-    co_return response_or_problem(co_await sitemap_index_response(visit, caches.sitemap), request);
-  if (path.starts_with(sitemaps_folder)) {
+  if (path == pages_sitemap_path) {
     co_await read_legal_list(visit);
-    co_return response_or_problem(co_await sitemap_response(visit), request);
+    co_return pages_sitemap_response(visit);
   }
   co_return co_await try_make_page_response(visit);
+}
+
+task<http_response> shop_site::respond_to_crawler(loop_state& first, const http_request& request) {
+  const page_visit visit{first, caches_[0], request};
+  auto& files = crawlers_->files;
+  auto& sitemap = crawlers_->sitemap;
+  if (request.path == product_feed_path)
+    co_return response_or_problem(co_await product_feed_response(visit, files), request);
+  if (request.path == sitemap_index_path)
+    co_return response_or_problem(co_await sitemap_index_response(visit, files, sitemap), request);
+  co_return response_or_problem(co_await period_sitemap_response(visit, files, sitemap), request);
 }
 
 handler_result serve_console_file(request_context& context) {

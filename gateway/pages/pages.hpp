@@ -9,6 +9,8 @@
 
 namespace resalehub {
 
+struct page_cache;
+
 /// Each loop of the gateway may call it.
 class shop_site {
  public:
@@ -20,8 +22,12 @@ class shop_site {
   task<std::optional<http_response>> respond(loop_state& loop, const http_request& request);
 
  private:
-  struct loop_caches;
-  std::unique_ptr<loop_caches[]> caches_;  ///< in the order of `gateway_services::loops`
+  struct crawler_caches;
+  /// Runs on the first loop, which has the node's feeds and sitemaps.
+  task<http_response> respond_to_crawler(loop_state& first, const http_request& request);
+
+  std::unique_ptr<page_cache[]> caches_;  ///< in the order of `gateway_services::loops`
+  std::unique_ptr<crawler_caches> crawlers_;
 };
 
 /// Serves the operator's console on the admin listener: its page, or the asset that the path names.

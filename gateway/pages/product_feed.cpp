@@ -111,26 +111,41 @@ http_response feed_xml_response(const page_visit& visit, const html& items,
           .route = "pages"};
 }
 
-}  // namespace
-
-task<result<http_response>> product_feed_response(const page_visit& visit) {
-  CO_TRY(given, read_parameters(visit.request.query, feed_parameters()));
-  CO_TRY(wanted, scan_for_feed(given));
+task<result<crawler_file>> build_feed(const page_visit& visit, const parameters& given,
+                                      scan wanted) {
   html items;
   listing_id last;
   data_age age;
-  for (std::uint32_t count = 0; count < feed_listings_max; count += wanted.limit) {
+  std::size_t count = 0;
+  bool has_more = true;
+  while (has_more && count < feed_listings_max) {
     wanted.deadline = visit.loop.shared.deadline();
     CO_TRY(rows, co_await scan_nearest(visit.loop, wanted, &age));
     for (const auto& row : rows) {
       CO_TRY(document, decode_packed<search::document>(row.value));
       if (is_fit_for_feed(visit.settings, document.card)) add_feed_item(items, visit, document);
       last = document.card.id;
+      co_await yield_between_listings(visit.loop, ++count);
     }
-    if (rows.size() < wanted.limit) co_return feed_xml_response(visit, items, "");
-    wanted.from = rows.back().key + '\0';
+    has_more = rows.size() >= wanted.limit;
+    if (has_more) wanted.from = rows.back().key + '\0';
   }
-  co_return feed_xml_response(visit, items, next_feed_url(visit, given, last));
+  std::string next_url;
+  if (has_more) next_url = next_feed_url(visit, given, last);
+  co_return crawler_file{.response = feed_xml_response(visit, items, next_url),
+                         .lifetime = lifetime_for_listings(count)};
+}
+
+}  // namespace
+
+task<result<http_response>> product_feed_response(const page_visit& visit, crawler_files& files) {
+  CO_TRY(given, read_parameters(visit.request.query, feed_parameters()));
+  CO_TRY(wanted, scan_for_feed(given));
+  const auto name = "feed " + visit.texts.language() + ' ' +
+                    std::to_string(*given.integer_value("part")) + ' ' +
+                    std::to_string(*given.integer_value("parts")) + ' ' + wanted.from;
+  const crawler_files::builder build = [&] { return build_feed(visit, given, wanted); };
+  co_return co_await files.respond(visit, name, build);
 }
 
 }  // namespace resalehub

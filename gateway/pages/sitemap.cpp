@@ -17,7 +17,6 @@ constexpr std::uint32_t period_listings_max = 1'000;
 constexpr std::uint32_t sitemap_listings_max = 10'000;
 constexpr std::uint32_t times_per_search = 5'000;
 constexpr instant end_of_periods{std::int64_t{1} << 48};  ///< search keys have 48 bits of time
-constexpr std::string_view pages_sitemap_name = "pages.xml";
 
 http_response sitemap_xml_response(const html& root) {
   http_response out{.content_type = "application/xml; charset=utf-8", .route = "pages"};
@@ -49,14 +48,13 @@ search::request newest_first_request(std::uint32_t limit) {
 }
 
 /// Returns the times at which all listings on sale were published, the earliest first.
-task<result<std::vector<instant>>> read_publication_times(loop_state& loop, sitemap_cache& cache) {
+task<result<std::vector<instant>>> read_publication_times(loop_state& loop) {
   auto wanted = newest_first_request(times_per_search);
   wanted.with_json = false;
   std::vector<instant> times;
   data_age age;
   for (bool has_more = true; has_more;) {
-    cache.busy_until = loop.shared.deadline();
-    CO_TRY(found, co_await run_search(loop, wanted, cache.busy_until, &age));
+    CO_TRY(found, co_await run_search(loop, wanted, loop.shared.deadline(), &age));
     // In this order, a key begins with the inverted time.
     for (const auto& hit : found.hits)
       times.push_back({static_cast<std::int64_t>(~row_key::leading_number(hit.key).value_or(0))});
@@ -90,17 +88,60 @@ void add_listing_url(html& urls, const page_visit& visit, const search::card& li
   urls.add("</url>");
 }
 
-http_response pages_sitemap(const page_visit& visit) {
-  auto urls = make_html("\n<url><loc>{}/</loc></url>", visit.site);
-  for (const auto& [id, category] : visit.settings.categories())
-    if (!category.is_retired)
-      urls.add("\n<url><loc>{}{}</loc></url>", visit.site, category_page_path(id));
-  for (const auto& page : visit.settings.document().pages)
-    urls.add("\n<url><loc>{}/pages/{}</loc></url>", visit.site, page.id.value);
-  for (const auto& one : visit.cache.legal.data)
-    urls.add("\n<url><loc>{}/legal/{}</loc><lastmod>{}</lastmod></url>", visit.site,
-             name_of(one.page), to_rfc3339(one.published_at));
-  return url_set_response(urls);
+task<std::optional<problem>> refresh_periods(loop_state& loop, sitemap_cache& cache) {
+  const auto& clock = loop.shared.ports.clock;
+  if (clock.steady_now() < cache.fresh_until) co_return std::nullopt;
+  CO_TRY(times, co_await read_publication_times(loop));
+  cache.periods = split_into_periods(times, period_listings_max);
+  // With a millisecond for each listing, the work takes the same small share of any market's time.
+  cache.fresh_until = clock.steady_now() + milliseconds{times.size()};
+  co_return std::nullopt;
+}
+
+task<result<crawler_file>> build_sitemap_index(const page_visit& visit, sitemap_cache& cache) {
+  CO_TRY_VOID(co_await refresh_periods(visit.loop, cache));
+  auto files = make_html("\n<sitemap><loc>{}{}</loc></sitemap>", visit.site, pages_sitemap_path);
+  for (const auto& [from, until, newest] : cache.periods)
+    files.add("\n<sitemap><loc>{}{}listings-{}-{}.xml</loc><lastmod>{}</lastmod></sitemap>",
+              visit.site, sitemaps_folder, from.unix_ms, until.unix_ms, to_rfc3339(newest));
+  const auto index = make_html(
+      R"(<sitemapindex xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">{}</sitemapindex>)",
+      files);
+  co_return crawler_file{
+      .response = sitemap_xml_response(index),
+      .lifetime = cache.fresh_until - visit.loop.shared.ports.clock.steady_now()};
+}
+
+bool is_in_sitemap_index(const sitemap_cache& cache, const sitemap_period& period) {
+  return std::ranges::any_of(cache.periods, [&](const sitemap_period& one) {
+    return one.from == period.from && one.until == period.until;
+  });
+}
+
+task<result<crawler_file>> build_period_sitemap(const page_visit& visit, sitemap_cache& cache,
+                                                sitemap_period period) {
+  if (visit.settings.safeguards().on && !is_in_sitemap_index(cache, period)) {
+    CO_TRY_VOID(co_await refresh_periods(visit.loop, cache));
+    if (!is_in_sitemap_index(cache, period))
+      co_return problem{code::not_found, "The index /sitemap.xml does not name this file."};
+  }
+  auto wanted = newest_first_request(period_listings_max);
+  wanted.published_after = period.from - milliseconds{1};
+  wanted.published_until = period.until - milliseconds{1};
+  html urls;
+  data_age age;
+  std::size_t count = 0;
+  while (count < sitemap_listings_max) {
+    CO_TRY(found, co_await run_search(visit.loop, wanted, visit.loop.shared.deadline(), &age));
+    for (const auto& hit : found.hits) {
+      if (hit.view) add_listing_url(urls, visit, hit.view->card);
+      co_await yield_between_listings(visit.loop, ++count);
+    }
+    if (!found.has_more || found.hits.empty()) break;
+    wanted.after = found.hits.back().key;
+  }
+  co_return crawler_file{.response = url_set_response(urls),
+                         .lifetime = lifetime_for_listings(count)};
 }
 
 }  // namespace
@@ -128,47 +169,35 @@ http_response robots_response(const page_visit& visit) {
   return out;
 }
 
-task<result<http_response>> sitemap_index_response(const page_visit& visit, sitemap_cache& cache) {
-  const auto& clock = visit.loop.shared.ports.clock;
-  if (clock.steady_now() >= cache.fresh_until) {
-    if (clock.steady_now() < cache.busy_until)
-      co_return problem{code::overloaded, "The sitemap is being made. Try again shortly."};
-    const auto times = co_await read_publication_times(visit.loop, cache);
-    cache.busy_until = {};
-    if (!times) co_return times.problem();
-    cache.periods = split_into_periods(*times, period_listings_max);
-    // With a millisecond for each listing, the work takes the same small share of any market's
-    // time.
-    cache.fresh_until = clock.steady_now() + milliseconds{times->size()};
-  }
-  auto files = make_html("\n<sitemap><loc>{}{}{}</loc></sitemap>", visit.site, sitemaps_folder,
-                         pages_sitemap_name);
-  for (const auto& [from, until, newest] : cache.periods)
-    files.add("\n<sitemap><loc>{}{}listings-{}-{}.xml</loc><lastmod>{}</lastmod></sitemap>",
-              visit.site, sitemaps_folder, from.unix_ms, until.unix_ms, to_rfc3339(newest));
-  co_return sitemap_xml_response(make_html(
-      R"(<sitemapindex xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">{}</sitemapindex>)",
-      files));
+http_response pages_sitemap_response(const page_visit& visit) {
+  auto urls = make_html("\n<url><loc>{}/</loc></url>", visit.site);
+  for (const auto& [id, category] : visit.settings.categories())
+    if (!category.is_retired)
+      urls.add("\n<url><loc>{}{}</loc></url>", visit.site, category_page_path(id));
+  for (const auto& page : visit.settings.document().pages)
+    urls.add("\n<url><loc>{}/pages/{}</loc></url>", visit.site, page.id.value);
+  for (const auto& one : visit.cache.legal.data)
+    urls.add("\n<url><loc>{}/legal/{}</loc><lastmod>{}</lastmod></url>", visit.site,
+             name_of(one.page), to_rfc3339(one.published_at));
+  return url_set_response(urls);
 }
 
-task<result<http_response>> sitemap_response(const page_visit& visit) {
-  const auto name = std::string_view{visit.request.path}.substr(sitemaps_folder.size());
-  if (name == pages_sitemap_name) co_return pages_sitemap(visit);
-  const auto period = period_of_sitemap(name);
+task<result<http_response>> sitemap_index_response(const page_visit& visit, crawler_files& files,
+                                                   sitemap_cache& cache) {
+  const crawler_files::builder build = [&] { return build_sitemap_index(visit, cache); };
+  co_return co_await files.respond(visit, visit.request.path, build);
+}
+
+task<result<http_response>> period_sitemap_response(const page_visit& visit, crawler_files& files,
+                                                    sitemap_cache& cache) {
+  const auto period =
+      period_of_sitemap(std::string_view{visit.request.path}.substr(sitemaps_folder.size()));
   if (!period) co_return no_resource_problem();
-  auto wanted = newest_first_request(period_listings_max);
-  wanted.published_after = period->from - milliseconds{1};
-  wanted.published_until = period->until - milliseconds{1};
-  html urls;
-  data_age age;
-  for (std::uint32_t count = 0; count < sitemap_listings_max; count += wanted.limit) {
-    CO_TRY(found, co_await run_search(visit.loop, wanted, visit.loop.shared.deadline(), &age));
-    for (const auto& hit : found.hits)
-      if (hit.view) add_listing_url(urls, visit, hit.view->card);
-    if (!found.has_more || found.hits.empty()) break;
-    wanted.after = found.hits.back().key;
-  }
-  co_return url_set_response(urls);
+  // The path may have leading zeros.
+  const auto name = "period " + std::to_string(period->from.unix_ms) + ' ' +
+                    std::to_string(period->until.unix_ms);
+  const crawler_files::builder build = [&] { return build_period_sitemap(visit, cache, *period); };
+  co_return co_await files.respond(visit, name, build);
 }
 
 }  // namespace resalehub

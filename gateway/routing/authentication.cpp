@@ -1,10 +1,13 @@
 #include "gateway/routing/authentication.hpp"
 
 #include "actors/accounts/user.hpp"
+#include "actors/market/active_settings.hpp"
+#include "cluster/node/cluster_admin.hpp"
 #include "gateway/auth/guest_token.hpp"
 #include "gateway/auth/refresh_token.hpp"
 #include "gateway/auth/session_cookies.hpp"
 #include "gateway/auth/ticket.hpp"
+#include "gateway/routing/authorization.hpp"
 #include "gateway/routing/content_negotiation.hpp"
 
 namespace resalehub {
@@ -21,12 +24,31 @@ problem session_revoked_problem() {
   return {code::session_revoked, "This session has ended. Sign in again."};
 }
 
+/// A restore turns the counter of sessions and keys back, so a token that was issued after the
+/// restored moment can name the number of a newer one.
+bool is_token_of(const session_claims& claims, const user::session_validity& found) {
+  if (claims.is_api_key != found.rights.is_api_key()) return false;
+  // A ticket has no time of issue, and a node of the previous version reports none.
+  if (claims.issued_at == instant{} || !found.created_at) return true;
+  if (claims.is_api_key) return claims.issued_at == *found.created_at;
+  // An access token has whole seconds.
+  return claims.issued_at >= *found.created_at ||
+         claims.issued_at.unix_ms == found.created_at->unix_ms / 1000 * 1000;
+}
+
+bool is_alive(const gateway_services& shared, const session_claims& claims,
+              const user::session_validity& found) {
+  return found.alive && is_token_of(claims, found) &&
+         (claims.is_api_key ||
+          found.created_at.value_or(instant{}) >= sessions_valid_since(shared));
+}
+
 task<result<user::session_validity>> query_session(loop_state& loop, session_claims claims,
                                                    steady_instant deadline) {
   const user::read_session query{claims.session, claims.generation};
   auto found =
       co_await loop.entities->call(request_to(claims.user, query, gateway_caller, deadline));
-  if (found ? !found->alive : found.problem().code == code::not_found)
+  if (found ? !is_alive(loop.shared, claims, *found) : found.problem().code == code::not_found)
     co_return session_revoked_problem();
   co_return found;
 }
@@ -40,6 +62,7 @@ void report_key_use(const gateway_services& shared, const session_claims& claims
 result<session_claims> read_token_or_key(const gateway_services& shared, std::string_view token) {
   auto key = read_api_key(shared.keys.api_key, token);
   if (!key) return shared.tokens.verify(token, shared.now());
+  key->is_api_key = true;
   key->expires_at = shared.now() + cached_key_lifetime;
   return *key;
 }
@@ -75,6 +98,12 @@ task<result<cached_session>> check_and_cache_session(loop_state& loop, std::stri
 
 }  // namespace
 
+instant sessions_valid_since(const gateway_services& shared) {
+  if (shared.ports.cluster == nullptr || !shared.settings()->safeguards().on) return {};
+  const auto view = shared.ports.cluster->local_view();
+  return view->restore ? view->restore->restored_at : instant{};
+}
+
 bool is_fresh(const loop_state& loop, const cached_session& session, freshness wanted) {
   const auto& options = loop.shared.options;
   auto age_ms = options.session_recheck_ms;
@@ -94,7 +123,8 @@ task<result<cached_session>> check_session(loop_state& loop, session_claims clai
     own.user = support->user;
     own.session = support->session;
     CO_TRY(agent, co_await query_session(loop, own, deadline));
-    if (!agent.rights.has_role(staff_role::support)) co_return session_revoked_problem();
+    if (!effective_rights(loop.shared, agent.rights).has_role(staff_role::support))
+      co_return session_revoked_problem();
   }
   if (found.is_last_use_outdated) report_key_use(loop.shared, claims);
   if (found.expires_at) out.claims.expires_at = *found.expires_at;

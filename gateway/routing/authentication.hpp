@@ -32,7 +32,11 @@ task<result<std::optional<cached_session>>> authenticate(loop_state& loop,
 bool uses_cookie_auth(const http_request& request);
 
 bool is_fresh(const loop_state& loop, const cached_session& session, freshness wanted);
-/// Asks the user entity for the rights of a session. Fails with session_revoked if it has ended.
+/// Returns the time before which all sessions have ended: that of the last restore while the
+/// safeguards are on, else 1970.
+instant sessions_valid_since(const gateway_services& shared);
+/// Asks the user entity for the rights of a session. Fails with session_revoked if it has ended,
+/// or if its number now belongs to another session or key.
 task<result<cached_session>> check_session(loop_state& loop, session_claims claims,
                                            steady_instant deadline);
 

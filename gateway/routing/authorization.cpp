@@ -1,5 +1,8 @@
 #include "gateway/routing/authorization.hpp"
 
+#include "actors/market/active_settings.hpp"
+#include "gateway/routing/loop_state.hpp"
+
 namespace resalehub {
 namespace {
 
@@ -37,6 +40,29 @@ std::optional<problem> check_rights(const route& row, const access_rights& right
     return account_suspended_problem();
   if (rights.is_api_key()) return check_scope(row, rights);
   return std::nullopt;
+}
+
+bool requires_second_factor(const gateway_services& shared) {
+  const auto settings = shared.settings();
+  const auto& safeguards = settings->safeguards();
+  return safeguards.on && safeguards.staff_second_factor &&
+         shared.ports.entities.cluster_format() >= 8;
+}
+
+bool has_proved_factor(const gateway_services& shared, const access_rights& rights) {
+  return rights.factor_proved_at &&
+         shared.now() < *rights.factor_proved_at + staff_session_lifetime;
+}
+
+access_rights effective_rights(const gateway_services& shared, access_rights rights) {
+  if (!rights.roles.empty() && requires_second_factor(shared) && !has_proved_factor(shared, rights))
+    rights.roles.clear();
+  return rights;
+}
+
+problem second_factor_problem() {
+  return {code::second_factor_required,
+          "Confirm with a passkey or your authenticator app, then send the request again."};
 }
 
 }  // namespace resalehub

@@ -11,8 +11,12 @@ namespace resalehub {
 task<result<user::credentials>> fetch_credentials(const request_context& context,
                                                   const user_id& account, std::uint64_t device = 0);
 
+/// Returns true for a member of staff who has no second factor, and whose session may not add one.
+bool needs_enrolment_link(const gateway_services& shared, const user::credentials& account);
+
 /// Refuses with proof_required unless the caller has proved their identity in this session within
-/// `auth.proof_ms`.
+/// `auth.proof_ms`. While staff need a second factor, only that is a proof for them, and the
+/// refusal is second_factor_required.
 task<std::optional<problem>> check_fresh_proof(const request_context& context);
 
 }  // namespace resalehub

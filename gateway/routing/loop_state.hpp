@@ -23,6 +23,7 @@
 
 namespace resalehub {
 
+class import_threads;
 class missed_search_counter;
 class object_bucket;
 class picture_decoder;
@@ -67,6 +68,9 @@ struct gateway_ports {
   request_tracer* tracer = nullptr;  ///< null: otlp.url is not set
   /// Looks for a backup in backup.location. It blocks, so do not call it on a loop.
   std::function<bool()> has_backup = [] { return false; };
+  /// Runs `listing_files::pack_workbook` in a child process, and blocks. If it is empty, as in a
+  /// program that has no such subcommand, workbooks are read in this process.
+  std::function<result<std::string>(std::string_view)> pack_workbook = {};
 };
 
 struct gateway_services {
@@ -77,7 +81,7 @@ struct gateway_services {
   std::shared_ptr<picture_decoder> pictures;
   std::unique_ptr<password_hasher> passwords;
   std::shared_ptr<worker_pool> verify_thread;  ///< its queue has no limit
-  std::shared_ptr<worker_pool> import_thread;  ///< reads files of listings
+  std::shared_ptr<import_threads> imports;
   std::shared_ptr<missed_search_counter> missed_searches = {};
   std::shared_ptr<books_metrics> books = {};
   /// Downloads pictures, and refuses private addresses. It is set before the listeners start.

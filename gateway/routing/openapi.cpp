@@ -260,7 +260,10 @@ std::vector<code> problem_codes_of(const route& row) {
     out.insert(code::account_suspended);
   if (row.served_on != listener::public_api) out.insert(code::unauthenticated);
   if (row.effective_rate_class() != rate_class::none) out.insert(code::rate_limited);
-  if (row.needs_fresh_proof) out.insert(code::proof_required);
+  if (row.needs_fresh_proof || (row.needs_proof_with_safeguards && row.is_for_staff()))
+    out.insert(code::proof_required);
+  if (row.is_for_staff() || out.contains(code::proof_required))
+    out.insert(code::second_factor_required);
   if (row.since_format != 0) out.insert(code::invalid_transition);
   if (!row.parameters.empty()) out.insert({code::invalid_parameter});
   if (std::any_of(row.parameters.begin(), row.parameters.end(),

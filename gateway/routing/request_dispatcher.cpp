@@ -2,6 +2,7 @@
 
 #include <boost/asio/this_coro.hpp>
 
+#include "actors/market/settings_copy.hpp"
 #include "base/log.hpp"
 #include "base/trace_context.hpp"
 #include "gateway/auth/session_cookies.hpp"
@@ -78,6 +79,23 @@ task<std::optional<problem>> check_access(request_context& context) {
     co_return problem{code::unauthenticated,
                       "Sign in and send the access token in the header Authorization."};
   co_return std::nullopt;
+}
+
+/// Takes away the roles that do not count in this session, also on routes that are not for staff.
+std::optional<problem> check_second_factor(request_context& context) {
+  if (context.rights.roles.empty()) return std::nullopt;
+  const auto& shared = context.services();
+  if (!shared.ports.settings.is_loaded())
+    return problem{code::shard_unavailable, "This node has not read the safeguards yet."};
+  context.rights = effective_rights(shared, std::move(context.rights));
+  if (context.row.is_for_staff() && context.rights.roles.empty()) return second_factor_problem();
+  return std::nullopt;
+}
+
+bool needs_fresh_proof(const request_context& context) {
+  const auto& row = context.row;
+  return row.needs_fresh_proof || (row.needs_proof_with_safeguards && row.is_for_staff() &&
+                                   context.services().settings()->safeguards().on);
 }
 
 std::optional<problem> check_headers_and_parameters(request_context& context) {
@@ -323,11 +341,12 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
   limit = take_rate_limit_permit(context.loop, context.row.effective_rate_class(), bucket);
   if (!limit.allowed) co_return rate_limited_problem(limit);
   if (auto refusal = check_rights(context.row, context.rights)) co_return refusal;
+  if (auto refusal = check_second_factor(context)) co_return refusal;
   const auto format = context.services().ports.entities.cluster_format();
   if (auto refusal = require_format(format, context.row.since_format)) co_return refusal;
   if (auto refusal = check_headers_and_parameters(context)) co_return refusal;
   if (auto refusal = parse_json_body(context)) co_return refusal;
-  if (context.row.needs_fresh_proof) co_return co_await check_fresh_proof(context);
+  if (needs_fresh_proof(context)) co_return co_await check_fresh_proof(context);
   co_return std::nullopt;
 }
 

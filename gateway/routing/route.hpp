@@ -147,6 +147,10 @@ struct route {
   bool checks_standing = false;
   /// The caller must have proved their identity recently (fresh_proof.hpp).
   bool needs_fresh_proof = false;
+  /// The same, but only while the safeguards are on. It is set for all text files of staff.
+  bool needs_proof_with_safeguards = false;
+  /// The route adds a factor. Staff who have none yet need a link instead of the fresh proof.
+  bool adds_second_factor = false;
   /// An operator moves money by hand. Refused if the option admin.moves_money is off.
   bool moves_money = false;
   /// Programs call this route of the admin listener all the time, so the audit log leaves it out.

@@ -23,6 +23,8 @@ struct http_limits {
   std::vector<std::string> host_names;  ///< hosts that the Host header may name; empty: any
   /// Reverse proxies that are trusted to report the client's address.
   trusted_proxies proxies{};
+  /// Responses over this listener's own TLS have the header Strict-Transport-Security.
+  bool has_strict_transport = false;
 
   /// Time limit for receiving a request's head, and for a TLS handshake.
   std::int64_t header_ms;

@@ -65,6 +65,8 @@ std::optional<problem> check_trusted_proxies(const options& set) {
 http_limits public_http_limits(const options& set) {
   auto limits = admin_http_limits(set);
   limits.host_names = *set.http_names;
+  // A developer's browser would refuse plain HTTP on every port of localhost.
+  limits.has_strict_transport = *set.stage != "development";
   const auto headers =
       *set.http_use_forwarded ? proxy_header_style::forwarded : proxy_header_style::x_forwarded;
   // check_trusted_proxies() has refused invalid entries at start.

@@ -362,6 +362,8 @@ connection_header http_session::connection_header_of_response() const {
 void http_session::queue_response(http_response&& response) {
   auto& work = *workspace_;
   loop_->application().add_common_headers(work.request, response);
+  if (loop_->limits().has_strict_transport && socket_.is_tls())
+    response.fields.emplace_back("Strict-Transport-Security", "max-age=31536000");
   const auto& head = work.head.head();
   ++requests_;
   if (response.close || response.stream || !head.keeps_alive || loop_->stopping() ||

@@ -14,6 +14,7 @@ pub enum Outcome {
     TooLarge,
     Stopped,
     Damaged,
+    LongFormat,
 }
 
 #[repr(u8)]
@@ -51,6 +52,24 @@ fn measure_parts(file: &[u8], bytes_max: u64) -> Result<u64, Outcome> {
     Ok(largest)
 }
 
+/// calamine scans a number format again for each style that names it. This finds the plain form
+/// of such a file at once; the limit on processor time stops the others.
+fn repeats_long_format(file: &[u8]) -> Result<bool, Outcome> {
+    const SCANNED_BYTES_MAX: u64 = 250_000_000;
+    let mut archive = ZipArchive::new(Cursor::new(file)).map_err(damaged)?;
+    let Ok(mut part) = archive.by_name("xl/styles.xml") else { return Ok(false) };
+    let mut xml: Vec<u8> = Vec::new();
+    part.read_to_end(&mut xml).map_err(damaged)?;
+    let (mut longest, mut styles) = (0_u64, 0_u64);
+    for tag in xml.split(|&byte| byte == b'<') {
+        if tag.starts_with(b"numFmt ") {
+            longest = longest.max(tag.len() as u64);
+        }
+        styles += u64::from(tag.starts_with(b"xf "));
+    }
+    Ok(longest * styles > SCANNED_BYTES_MAX)
+}
+
 /// A formula may give 12.299999999999999 where the sheet shows 12.3.
 fn number_text(number: f64) -> String {
     format!("{number:.14e}").parse().unwrap_or(number).to_string()
@@ -82,6 +101,9 @@ fn cell_content(value: &DataRef) -> Option<(CellKind, String)> {
 
 fn read_sheets(file: &[u8], job: &Job) -> Result<(), Outcome> {
     let largest_part = measure_parts(file, job.unpacked_bytes_max)?;
+    if repeats_long_format(file)? {
+        return Err(Outcome::LongFormat);
+    }
     let mut workbook = Xlsx::new(Cursor::new(file)).map_err(damaged)?;
     let mut sheets = workbook.sheets_metadata().to_vec();
     sheets.retain(|one| one.typ == SheetType::WorkSheet && one.visible == SheetVisible::Visible);

@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
-# chromium.sh OPTION...: starts the browser $CHROMIUM for conftest.py, without three kinds of work
+# chromium.sh OPTION...: starts the browser $CHROMIUM for conftest.py, without two kinds of work
 # that no page sees:
-# - Each window renders two hidden pages for the menu of its address bar.
 # - A spare renderer process is started, and discarded when another person's browser needs one.
 # - Pages are composed on a graphics card that is emulated in software.
 #
 # Chromium reads only the last --disable-features, so this extends the one that Playwright passes.
-unused=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess
+unused=SpareRendererForSitePerProcess
 exec "$CHROMIUM" --disable-gpu "${@/#--disable-features=/--disable-features=$unused,}"

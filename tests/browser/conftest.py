@@ -24,6 +24,11 @@ surroundings.reset()
 
 WAIT_MS = 30_000 * TIMEOUT_FACTOR  # tests wait for conditions, and seldom that long
 expect.set_options(timeout=WAIT_MS)
+# Logs "purchase" when a page has paid. Playwright's event for each request would cost more.
+REPORT_PURCHASES = f"""new PerformanceObserver((list) => {{
+  const isPurchase = ({{name}}) => RegExp({books.PURCHASE.pattern!r}).test(name);
+  if (list.getEntries().some(isPurchase)) console.debug('purchase');
+}}).observe({{type: 'resource'}})"""
 
 
 @pytest.hookimpl(trylast=True)
@@ -34,8 +39,9 @@ def pytest_runtest_call():
 
 @pytest.fixture(scope="session")
 def chromium():
-    program = shutil.which("chromium") or shutil.which("chromium-browser")
-    assert program, "chromium is not on the PATH"
+    # The headless shell has no windows of its own, and takes a third less processor time.
+    program = shutil.which("chromium-headless-shell")
+    assert program, "chromium-headless-shell is not on the PATH"
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=ROOT / "tests/browser/chromium.sh",
                                              env=os.environ | {"CHROMIUM": program})
@@ -54,14 +60,18 @@ def market(node):
     return Market(node.http, node.admin)
 
 
-def open_context(chromium, address, email=None, password=PASSWORD, **options):
+def open_context(chromium, address, email=None, password=PASSWORD, saves_data=True, **options):
     """Returns a browser with cookies of its own, signed in if there is an email address. Its list
-    `errors` gets what goes wrong in its pages."""
+    `errors` gets what goes wrong in its pages. Unless it saves data, each of its pages spends more
+    than a second on loading all others in the background."""
     context = chromium.new_context(base_url=f"http://{address}", reduced_motion="reduce",
                                    **{"locale": "en-GB", "timezone_id": "UTC"} | options)
     context.set_default_timeout(WAIT_MS)
-    context.on("request", lambda request: books.note_request(
-        address, request.method, request.url.partition(address)[2]))
+    if saves_data:
+        context.add_init_script(
+            "Object.defineProperty(navigator.connection, 'saveData', {value: true})")
+    context.add_init_script(REPORT_PURCHASES)
+    context.on("console", lambda line: line.text == "purchase" and books.traded.add(address))
     context.errors = []
     context.on("weberror", lambda error: context.errors.append(str(error.error)))
     context.on("console", lambda line: "Content Security Policy" in line.text
@@ -88,6 +98,27 @@ def browse(chromium, market):
     for context in contexts:
         context.close()
     assert [error for context in contexts for error in context.errors] == []
+
+
+@pytest.fixture(scope="module")
+def kept_tab(chromium, node):
+    """A function that returns the one tab of a person in a language, for tests that only look. A
+    new tab starts a process and compiles the shop again, which makes loading twice as slow."""
+    opened = {}
+
+    def tab_of(email, password, locale):
+        if (email, locale) not in opened:
+            context = open_context(chromium, node.http, email, password, locale=locale)
+            opened[email, locale] = context.new_page()
+        page = opened[email, locale]
+        page.emulate_media(color_scheme="light")
+        page.set_viewport_size({"width": 1280, "height": 720})
+        return page
+
+    yield tab_of
+    for page in opened.values():
+        page.context.close()
+    assert [error for page in opened.values() for error in page.context.errors] == []
 
 
 @pytest.fixture

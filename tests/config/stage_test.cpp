@@ -28,3 +28,28 @@ TEST_CASE("each unsafe setting is found unless it is allowed by name") {
   set(all.stripe_api_secret, "rk_live_1");
   CHECK(names().empty());
 }
+
+TEST_CASE("an address of another machine without TLS is discouraged, and stops no start") {
+  options all;
+  const auto set = [](any_option& which, const char* text) { REQUIRE(!which.set(text, "test")); };
+  set(all.stage, "production");
+  CHECK(find_discouraged_settings(all).at(0).starts_with("no_site_url: "));
+  set(all.messaging_site_url, "https://shop.example");
+  set(all.otlp_url, "http://user:word@127.0.0.1:4318");
+  set(all.signup_hook_url, "http://[::1]:9/hook");
+  set(all.sendcloud_points_url, "http://localhost/v2");
+  set(all.mail_url, "smtp://mail.example:587");
+  CHECK(find_discouraged_settings(all).empty());
+
+  const auto refused = find_unsafe_settings(all);
+  set(all.stripe_url, "http://stripe.example");
+  set(all.sendcloud_url, "http://127.0.0.1.example/v3");
+  set(all.s3_url, "http://localhost:1@bucket.example/localhost");
+  set(all.mail_starttls, "false");
+  CHECK(find_plain_urls(all) ==
+        std::vector<std::string>{"stripe.url", "sendcloud.url", "s3.url", "mail.url"});
+  CHECK(find_discouraged_settings(all).size() == 4);
+  CHECK(find_unsafe_settings(all) == refused);
+  set(all.allow_unsafe, "plain_urls");
+  CHECK(find_discouraged_settings(all).empty());
+}

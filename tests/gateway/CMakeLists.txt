@@ -34,6 +34,7 @@ resalehub_test(gateway
   api/trade/buying_test.cpp
   api/trade/orders_test.cpp
   auth/access_token_test.cpp
+  auth/authenticator_codes_test.cpp
   auth/password_formats_test.cpp
   auth/rate_limiter_test.cpp
   auth/web_push_crypto_test.cpp

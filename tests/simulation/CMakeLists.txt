@@ -66,6 +66,7 @@ add_library(resalehub_simulated_cluster STATIC
   workloads/deals/bundle_workload.cpp
   workloads/deals/evidence_workload.cpp
   workloads/deals/parcel_labels.cpp
+  workloads/deals/trick_workload.cpp
   workloads/email_workload.cpp
   workloads/erasure_workload.cpp
   workloads/feed_workload.cpp
@@ -121,6 +122,7 @@ set(breakable_rules
   actors/money/provider_event.cpp
   actors/shipping/shipment.cpp
   actors/trade/offer_items.cpp
+  actors/trade/safeguards/order_credit.cpp
 )
 list(TRANSFORM breakable_rules PREPEND ${PROJECT_SOURCE_DIR}/)
 add_executable(simulation_breakable runner/broken_variant_runner.cpp ${breakable_rules})

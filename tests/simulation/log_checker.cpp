@@ -254,7 +254,7 @@ void log_checker::count_events(const committed_entries& entries) {
 
 std::uint64_t log_checker::committed_version(const entity_id& of) const {
   auto key = keys::event_key(0, of, 0).substr(sizeof(keys::partition_number));
-  key.resize(key.size() - version_bytes);
+  key.erase(key.size() - version_bytes);
   const auto found = versions_.find(key);
   return found == versions_.end() ? 0 : found->second;
 }

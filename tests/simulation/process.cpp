@@ -83,6 +83,7 @@ process::process(const process_environment& environment, const process_machine& 
     defaults.categories.emplace_back().id = "splits";
     if (!defaults.duties) defaults.duties.emplace();
     defaults.duties->notices.on = true;
+    if (environment.has_safeguards) defaults.safeguards = simulated_safeguards();
     settings_ = std::make_unique<market::settings_copy>(std::move(defaults));
   }
   open_stores(environment);

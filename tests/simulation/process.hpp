@@ -58,7 +58,8 @@ struct process_environment {
   std::function<const entity_kind*(kind_prefix)> kinds;
   store_options stores;  ///< without directory and disk
   node_hooks hooks;
-  bool has_settings = false;  ///< otherwise the rules see no settings of the market
+  bool has_settings = false;    ///< otherwise the rules see no settings of the market
+  bool has_safeguards = false;  ///< needs `has_settings`
 };
 
 /// The parts of a machine that outlive its processes.

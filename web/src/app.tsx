@@ -27,9 +27,13 @@ const memberPage = (load: LoadPage) => page(load, memberPages);
 /** A page that reads `useToolTexts`. Few people open these. */
 const toolPage = (load: LoadPage) => page(load, undefined, 'tools');
 
-/** Loads the listed pages one at a time, so that a person's own requests do not queue behind all their files. */
+/**
+ * Loads the listed pages one at a time, so that a person's own requests do not queue behind all their files. A
+ * browser that saves data loads each page only when it is opened.
+ */
 async function loadInBackground(): Promise<void> {
   await addTextFiles('further');
+  if ((navigator as { connection?: { saveData?: boolean } }).connection?.saveData) return;
   for (const load of [...publicPages, ...(hasSession() ? memberPages : [])]) await load();
 }
 setTimeout(() => void loadInBackground().catch(() => undefined), 5000);
@@ -55,6 +59,7 @@ export const router = createBrowserRouter([
           { path: '/sign-in/provider', ...publicPage(() => import('./accounts/sign_in_provider')) },
           { path: '/sign-in/reset', ...publicPage(() => import('./accounts/password_reset')) },
           { path: '/sign-up', ...publicPage(() => import('./accounts/sign_up')) },
+          { path: '/account/second-factor', ...page(() => import('./accounts/second_factor_link')) },
           { path: '/support', ...publicPage(() => import('./staff/support')) },
           { path: '/report/:target?/:item?', ...page(() => import('./staff/report')) },
           { path: '/notices/:id', ...page(() => import('./staff/notice')) },

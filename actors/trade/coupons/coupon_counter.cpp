@@ -45,6 +45,12 @@ problem limit_reached_problem(const state& s, const user_id& buyer, const contex
   return refusal;
 }
 
+bool exceeds_budget(const state& s, const budget_claim& claim) {
+  auto sum = s.spent.value_or(0) + claim.discount;
+  for (const auto& [checkout, reservation] : s.holds) sum += reservation.discount.value_or(0);
+  return sum > claim.budget;
+}
+
 result<decision<event>> handle(const state& s, const hold& c, const context& ctx) {
   const checkout_id checkout{ctx.caller};
   // A reservation of an earlier round, made by a late retry, is replaced.
@@ -52,14 +58,18 @@ result<decision<event>> handle(const state& s, const hold& c, const context& ctx
     if (earlier->second.round >= c.round) return decision<event>{};
   } else if (s.used + std::ssize(s.holds) >= c.limit || s.holds.size() >= holds_max) {
     return limit_reached_problem(s, c.buyer, ctx);
+  } else if (c.claim && exceeds_budget(s, *c.claim)) {
+    auto refusal = limit_reached_problem(s, c.buyer, ctx);
+    refusal.detail = "what is left of this coupon's budget does not cover the purchase";
+    return refusal;
   }
-  return decision<event>{
-      .events = {
-          use_reserved{.checkout = checkout, .reservation = {.round = c.round, .buyer = c.buyer}}}};
+  use_reserved e{.checkout = checkout, .reservation = {.round = c.round, .buyer = c.buyer}};
+  if (c.claim) e.reservation.discount = c.claim->discount;
+  return decision<event>{.events = {e}};
 }
 
-result<decision<event>> handle(const state&, const give_back&, const context&) {
-  return decision<event>{.events = {use_given_back{}}};
+result<decision<event>> handle(const state&, const give_back& c, const context&) {
+  return decision<event>{.events = {use_given_back{c.discount}}};
 }
 
 template <class ReleaseOrConvert>
@@ -74,10 +84,15 @@ result<decision<event>> handle(const state& s, const ReleaseOrConvert& c, const 
 
 void apply_event(state& s, const use_reserved& e) { s.holds[e.checkout] = e.reservation; }
 void apply_event(state& s, const use_ended& e) {
-  s.holds.erase(e.checkout);
-  if (e.is_paid) ++s.used;
+  const auto ended = s.holds.extract(e.checkout);
+  if (!e.is_paid) return;
+  ++s.used;
+  if (ended && ended.mapped().discount) s.spent = s.spent.value_or(0) + *ended.mapped().discount;
 }
-void apply_event(state& s, const use_given_back&) { --s.used; }
+void apply_event(state& s, const use_given_back& e) {
+  --s.used;
+  if (e.discount) s.spent = s.spent.value_or(0) - *e.discount;
+}
 
 }  // namespace
 

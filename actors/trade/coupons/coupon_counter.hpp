@@ -32,30 +32,42 @@ BOOST_DEFINE_ENUM_CLASS(phase, active)
 struct use_reservation {
   std::uint32_t round;
   user_id buyer;
+  since_format<8, std::int64_t> discount = {};  ///< set if it counts against a budget
 };
 struct state {
   std::int64_t used = 0;
   std::map<checkout_id, use_reservation> holds;
   std::uint64_t version = 0;
+  since_format<8, std::int64_t> spent = {};  ///< the sum of `discount` of the paid uses
 };
-RESALEHUB_DESCRIBE(use_reservation, round, buyer)
-RESALEHUB_DESCRIBE(state, used, holds, version)
+RESALEHUB_DESCRIBE(use_reservation, round, buyer, discount)
+RESALEHUB_DESCRIBE(state, used, holds, version, spent)
 
 // -- commands of a checkout: the reply is empty ---------------------------------------------------
 
+/// The discount of one use of a market's coupon, and the budget for all its uses.
+struct budget_claim {
+  std::int64_t discount;
+  std::int64_t budget;
+};
 /// Reserves one use. Refused with coupon_unavailable (meta: reason; your_checkout_id, if another
 /// checkout of the same buyer has reserved a use).
 struct hold {
   std::uint32_t round;
   user_id buyer;
   std::int64_t limit;  ///< from the terms of the coupon, which never change
+  since_format<8, budget_claim> claim = {};
 };
 using listing::convert;
 using listing::release;
 /// Sent once, when all orders that a paid use has discounted are cancelled. If it overtakes the
 /// `convert`, `used` is too low by one until that arrives, and the reservation makes up for it.
-struct give_back {};
-RESALEHUB_DESCRIBE(hold, round, buyer, limit)
+struct give_back {
+  since_format<8, std::int64_t> discount = {};
+};
+RESALEHUB_DESCRIBE(budget_claim, discount, budget)
+RESALEHUB_DESCRIBE(hold, round, buyer, limit, claim)
+RESALEHUB_DESCRIBE(give_back, discount)
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -67,10 +79,13 @@ struct use_ended {
   checkout_id checkout;
   bool is_paid;
 };
-struct use_given_back {};
+struct use_given_back {
+  since_format<8, std::int64_t> discount = {};
+};
 using event = std::variant<use_reserved, use_ended, use_given_back>;
 RESALEHUB_DESCRIBE(use_reserved, checkout, reservation)
 RESALEHUB_DESCRIBE(use_ended, checkout, is_paid)
+RESALEHUB_DESCRIBE(use_given_back, discount)
 
 /// Sent by the gateway. The reply is the number of paid uses, as an encoded std::int64_t.
 struct read_used {};

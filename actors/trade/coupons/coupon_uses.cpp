@@ -31,6 +31,18 @@ entity_id counter_of(const coupon_limit& limit, const purchase& contents, market
       shared.slot, derive_ulid("coupon_counter", limit.code, contents.email_key.value())};
 }
 
+std::optional<coupon_counter::budget_claim> budget_claim_of(const coupon_limit& limit,
+                                                            const purchase& contents) {
+  const auto& guards = contents.terms.safeguards;
+  if (!guards || limit.is_per_person) return std::nullopt;
+  for (std::size_t n = 0; n < contents.coupons.size(); ++n)
+    if (const auto& used = contents.coupons[n];
+        used.rules.code.value == limit.code && !used.seller_id)
+      return {{.discount = price_of(contents).coupons[n].amount.amount,
+               .budget = guards->coupon_budget}};
+  return std::nullopt;
+}
+
 namespace {
 
 /// Returns the orders that the coupon has discounted and that were not cancelled.
@@ -55,10 +67,13 @@ std::vector<effect> give_back_coupons(const state& s, const order_id& cancelled,
   std::vector<effect> effects;
   for (const auto& used : s.purchase.coupons) {
     if (orders_using(used, s) != std::vector{cancelled}) continue;
-    for (const auto& [line, limit] : coupon_limits_of(s.purchase))
-      if (limit.code == used.rules.code.value)
-        effects.emplace_back(send_to<coupon_counter::command>(counter_of(limit, s.purchase, parts),
-                                                              coupon_counter::give_back{}));
+    for (const auto& [line, limit] : coupon_limits_of(s.purchase)) {
+      if (limit.code != used.rules.code.value) continue;
+      coupon_counter::give_back use;
+      if (const auto claim = budget_claim_of(limit, s.purchase)) use.discount = claim->discount;
+      effects.emplace_back(
+          send_to<coupon_counter::command>(counter_of(limit, s.purchase, parts), use));
+    }
   }
   return effects;
 }

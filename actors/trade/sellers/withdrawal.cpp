@@ -6,6 +6,7 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/trade/order_amounts.hpp"
 #include "actors/trade/order_labels.hpp"
+#include "actors/trade/safeguards/bundle_recount.hpp"
 #include "base/json.hpp"
 
 namespace resalehub::order {
@@ -56,9 +57,15 @@ void take_withdrawal_row(draft& d, milestone type) {
       {.action = std::string{d.action}, .to = to.value(), .entry = d.entry(type)}});
 }
 
-void refund_withdrawn_items(draft& d, const quantities& items) {
+/// A withdrawal that has waited could not be refused, so its refund may be too small for `recount`.
+void refund_withdrawn_items(draft& d, const quantities& items, const bundle_recount& recount) {
   if (items == unrefunded_items(d.s)) take_withdrawal_row(d, milestone::cancelled);
-  refund_items(d, items, refund_for_items(d.s, items), true, refund_cause::cancelled);
+  auto amount = refund_for_items(d.s, items);
+  if (recount.cost > 0 && recount.cost <= amount) {
+    amount -= recount.cost;
+    d.add(bundle_recounted{recount.surcharges});
+  }
+  refund_items(d, items, amount, true, refund_cause::cancelled);
 }
 
 /// A request for a return keeps its items, its reason and its photos.
@@ -69,6 +76,7 @@ void approve_withdrawn_items(draft& d, const quantities& items) {
     e.latest.items[number] = std::max(e.latest.items[number], quantity);
   e.latest.postage_paid_by = postage_payer::buyer;
   e.latest.is_withdrawal = true;
+  fit_return_label(d, e.latest);
   d.add(std::move(e));
   take_withdrawal_row(d, milestone::return_approved);
 }
@@ -120,6 +128,12 @@ refusal handle(draft& d, const withdraw& c) {
   if (d.s.withdrawals.size() >= partial_withdrawals_max && items != left)
     return problem{code::limit_exceeded, "you can now only withdraw from all that is left"}.with(
         "max", std::int64_t{partial_withdrawals_max});
+  if (!may_be_on_its_way(d.s) && recount_without(d.s, items).cost > refund_for_items(d.s, items))
+    return problem{code::invalid_transition,
+                   "without the bundle's discount, the other items would cost more than you have "
+                   "paid: keep these pieces, or withdraw from all"}
+        .with("from", std::string{name_of(d.s.phase)})
+        .with("reason", "bundle_discount");
   d.add(withdrawn{.entry = d.entry(milestone::withdrawn), .items = std::move(items)});
   if (!awaits_seller(d.s) || may_be_on_its_way(d.s)) offer_return_address(d, c.saved_address);
   return {};
@@ -133,10 +147,11 @@ void carry_out_withdrawals(draft& d) {
     return;
   // A reported delivery may be wrong, and during a return the buyer could not dispute it.
   if (d.s.phase == phase::delivered && d.action != action<withdraw>) return;
+  const auto recount = recount_without(d.s, items);
   d.add(withdrawals_taken_up{});
   // The history and the notices name the order as the cause, not the sender of this command.
   const auto sender = std::exchange(d.who, role::system);
-  if (awaits_seller(d.s)) refund_withdrawn_items(d, items);
+  if (awaits_seller(d.s)) refund_withdrawn_items(d, items, recount);
   else approve_withdrawn_items(d, items);
   d.who = sender;
 }
@@ -153,7 +168,8 @@ std::optional<withdrawal_view> withdrawal_view_of(const state& s) {
   if (!is_sold_by_business(s)) return std::nullopt;
   withdrawal_view out{.ends_at = end_of_withdrawal_period(s),
                       .left = as_line_quantities(withdrawable_items(s)),
-                      .declared = {}};
+                      .declared = {},
+                      .recounts_bundle = recounts_bundle(s)};
   for (const auto& one : s.withdrawals)
     out.declared.push_back({.declared_at = one.at,
                             .lines = as_line_quantities(one.items),

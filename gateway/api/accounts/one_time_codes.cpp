@@ -5,8 +5,10 @@
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/one_time_code.hpp"
 #include "actors/accounts/quota.hpp"
+#include "actors/market/settings_copy.hpp"
 #include "gateway/api/accounts/sign_in.hpp"
 #include "gateway/api/shared/message_renderer.hpp"
+#include "gateway/routing/authorization.hpp"
 #include "gateway/routing/fresh_proof.hpp"
 #include "gateway/routing/route_templates.hpp"
 #include "gateway/server/client_address.hpp"
@@ -175,9 +177,11 @@ handler_result reset_forgotten_password(request_context& context, const reset_pa
   CO_TRY(sent, co_await redeem_code(context, body.entry, code_purpose::reset_password));
   CO_TRY(account, co_await find_account(context, sent.address));
   if (account.user_id.is_none()) co_return one_time_code::invalid_code_problem();
-  const user::reset_password command{.email = sent.address,
-                                     .password_hash = hash,
-                                     .payout_hold_ms = shared.options.sign_in.payout_hold};
+  user::reset_password command{.email = sent.address,
+                               .password_hash = hash,
+                               .payout_hold_ms = shared.options.sign_in.payout_hold};
+  if (account.has_role && (requires_second_factor(shared) || !shared.ports.settings.is_loaded()))
+    command.keeps_staff_factors = true;
   co_return co_await context.relay(context.gateway_request_to(account.user_id, command));
 }
 
@@ -251,7 +255,8 @@ std::vector<route> one_time_code_routes() {
        .description = "All sessions end. Passkeys, API keys, the phone and the link to the "
                       "provider are removed, webhook endpoints are disabled, a scheduled deletion "
                       "is cancelled, and payouts wait. An account that was imported without a "
-                      "password gets its first one here, and nothing else changes.",
+                      "password gets its first one here, and nothing else changes. Staff who need "
+                      "a second factor keep theirs.",
        .caller = access::anonymous,
        .rate = rate_class::login,
        .handler = with_body<reset_forgotten_password>,

@@ -45,6 +45,11 @@ struct new_passkey_body {
   std::optional<authenticator_bytes> authenticator_data;
   std::optional<passkey_bytes> public_key;
 };
+struct passkey_proof_body {
+  authenticator_response response;
+  passkey_bytes signature;
+};
+RESALEHUB_DESCRIBE(passkey_proof_body, response, signature)
 struct passkey_login_body {
   authenticator_response response;
   passkey_bytes signature;
@@ -60,10 +65,12 @@ struct answered_challenge {
   instant challenged_at;
 };
 
-/// Returns nothing unless the response answers a current challenge that this caller has got.
+/// Returns nothing unless the response answers a current challenge. `account` is that of a new
+/// passkey, and empty for the challenge of a sign-in.
 std::optional<answered_challenge> read_answered_challenge(const request_context& context,
                                                           std::string_view type,
-                                                          const authenticator_response& response) {
+                                                          const authenticator_response& response,
+                                                          const user_id& account = {}) {
   const auto& shared = context.services();
   const auto ceremony =
       webauthn::read_ceremony(webauthn::relying_party_of(shared.options.messages->site_url), type,
@@ -71,8 +78,7 @@ std::optional<answered_challenge> read_answered_challenge(const request_context&
   if (!ceremony) return std::nullopt;
   const auto challenge =
       read_signed_value<passkey_challenge>(shared.keys, ceremony->challenge, shared.now());
-  if (!challenge || challenge->account != (context.caller ? context.user() : user_id{}))
-    return std::nullopt;
+  if (!challenge || challenge->account != account) return std::nullopt;
   return answered_challenge{.ceremony = *ceremony,
                             .challenged_at = challenge->expires_at - passkey_challenge_lifetime};
 }
@@ -137,7 +143,8 @@ handler_result register_passkey(request_context& context, const new_passkey_body
   const authenticator_response response{.credential_id = body.credential_id,
                                         .client_data = body.client_data,
                                         .authenticator_data = parts.authenticator_data};
-  const auto answered = read_answered_challenge(context, "webauthn.create", response);
+  const auto answered =
+      read_answered_challenge(context, "webauthn.create", response, context.user());
   if (!answered)
     co_return invalid_field("/client_data", code::validation_failed,
                             "must answer your challenge on this site, with user verification");
@@ -156,8 +163,26 @@ handler_result register_passkey(request_context& context, const new_passkey_body
 
 handler_result delete_passkey(request_context& context) {
   CO_TRY(id, context.path_id<user::passkey_id>());
+  CO_TRY_VOID(co_await check_factor_remains(context, id));
   co_return co_await context.relay(context.user(),
                                    user::remove_passkey{context.caller->session, id});
+}
+
+/// Returns nothing unless a passkey of the account has signed the challenge.
+std::optional<user::passkey_used> find_signing_passkey(const user::credentials& account,
+                                                       const answered_challenge& answered,
+                                                       const authenticator_response& response,
+                                                       const passkey_bytes& signature) {
+  for (const auto& one : account.sign_in.passkeys) {
+    if (one.credential_id != response.credential_id.value) continue;
+    const auto key = public_key::from_der(decode_passkey_bytes(one.public_key));
+    if (key &&
+        key->has_signed(answered.ceremony.signed_bytes, decode_passkey_bytes(signature.value)))
+      return user::passkey_used{.id = one.shown.id,
+                                .challenged_at = answered.challenged_at,
+                                .sign_count = answered.ceremony.sign_count};
+  }
+  return std::nullopt;
 }
 
 handler_result login_with_passkey(request_context& context, const passkey_login_body& body) {
@@ -166,20 +191,22 @@ handler_result login_with_passkey(request_context& context, const passkey_login_
   const auto owner = id_from_text<user_id>(decode_passkey_bytes(body.user_handle.value));
   if (!answered || !owner) co_return refusal;
   CO_TRY(account, co_await fetch_credentials(context, *owner));
-  for (const auto& one : account.sign_in.passkeys) {
-    if (one.credential_id != body.response.credential_id.value) continue;
-    const auto key = public_key::from_der(decode_passkey_bytes(one.public_key));
-    if (!key || !key->has_signed(answered->ceremony.signed_bytes,
-                                 decode_passkey_bytes(body.signature.value)))
-      break;
-    const user::sign_in_evidence evidence{
-        .epoch = account.sign_in.epoch,
-        .passkey = user::passkey_used{.id = one.shown.id,
-                                      .challenged_at = answered->challenged_at,
-                                      .sign_count = answered->ceremony.sign_count}};
-    co_return co_await start_session(context, *owner, evidence, body.choices);
-  }
-  co_return refusal;
+  const user::sign_in_evidence evidence{
+      .epoch = account.sign_in.epoch,
+      .passkey = find_signing_passkey(account, *answered, body.response, body.signature)};
+  if (!evidence.passkey) co_return refusal;
+  co_return co_await start_session(context, *owner, evidence, body.choices);
+}
+
+handler_result prove_with_passkey(request_context& context, const passkey_proof_body& body) {
+  const problem refusal{code::forbidden, "This passkey is not accepted."};
+  const auto answered = read_answered_challenge(context, "webauthn.get", body.response);
+  if (!answered) co_return refusal;
+  CO_TRY(account, co_await fetch_credentials(context, context.user()));
+  const auto use = find_signing_passkey(account, *answered, body.response, body.signature);
+  if (!use) co_return refusal;
+  const user::prove_passkey command{.session = context.caller->session, .use = *use};
+  co_return co_await context.relay(context.user(), command);
 }
 
 }  // namespace
@@ -193,7 +220,8 @@ std::vector<route> passkey_routes() {
                       "your account as the user handle. Binary values are base64url.",
        .handler = issue_passkey_challenge,
        .responses = {json_response_spec<passkey_challenge_view>()},
-       .needs_fresh_proof = true},
+       .needs_fresh_proof = true,
+       .adds_second_factor = true},
       {.at = {post, "/v1/me/passkeys"},
        .summary = "Adds a passkey to your account.",
        .description = "Send the browser's `attestation_object`, or else the results of its "
@@ -202,10 +230,12 @@ std::vector<route> passkey_routes() {
        .handler = with_body<register_passkey>,
        .responses = {json_response_spec<user::passkey_view>(201)},
        .problems = {code::limit_exceeded, code::already_exists},
-       .needs_fresh_proof = true},
+       .needs_fresh_proof = true,
+       .adds_second_factor = true},
       {.at = {del, "/v1/me/passkeys/{id}"},
        .summary = "Removes one of your passkeys.",
        .handler = delete_passkey,
+       .problems = {code::last_second_factor},
        .needs_fresh_proof = true},
       {.at = {post, "/v1/auth/passkey-challenge"},
        .summary = "Returns the challenge for a sign-in by passkey.",
@@ -219,6 +249,13 @@ std::vector<route> passkey_routes() {
        .handler = with_body<login_with_passkey>,
        .responses = {session_response_spec(200, "The user and the tokens of a new session.")},
        .problems = {code::unauthenticated, code::account_suspended}},
+      {.at = {post, "/v1/auth/second-factor/passkey"},
+       .summary = "Proves your second factor in this session with a passkey.",
+       .description =
+           "Sign the challenge of `/v1/auth/passkey-challenge`. It is also a fresh proof.",
+       .handler = with_body<prove_with_passkey>,
+       .is_owner_only = true,
+       .since_format = 8},
   };
 }
 

@@ -173,6 +173,8 @@ handler_result refresh_session(request_context& context, const user::refresh_bod
   const auto sent = read_request_refresh_token(context, body);
   if (!sent) co_return refuse_refresh_token(context, body, sent.problem());
   const auto& claims = sent->claims;
+  const auto checked = co_await check_session(context.loop, claims, context.deadline);
+  if (!checked) co_return refuse_refresh_token(context, body, checked.problem());
   const user::refresh command{.session = claims.session,
                               .generation = claims.generation,
                               .device = client_info_of_request(context).device};
@@ -190,10 +192,15 @@ handler_result logout(request_context& context, const user::refresh_body& body) 
   const auto sent = read_request_refresh_token(context, body);
   if (!sent) co_return refuse_refresh_token(context, body, sent.problem());
   const auto& claims = sent->claims;
-  auto response = co_await context.call(
-      context.gateway_request_to(claims.user, user::end_session{claims.session}));
-  if (!response && response.problem().code != code::not_found)
-    co_return std::move(response).problem();
+  // After a restore, the number may belong to another session.
+  const auto checked = co_await check_session(context.loop, claims, context.deadline);
+  if (!checked && checked.problem().code != code::session_revoked) co_return checked.problem();
+  if (checked) {
+    auto response = co_await context.call(
+        context.gateway_request_to(claims.user, user::end_session{claims.session}));
+    if (!response && response.problem().code != code::not_found)
+      co_return std::move(response).problem();
+  }
   end_session_on_all_loops(context.services(), claims.user, claims.session);
   auto out = no_content();
   if (sent->transport == token_transport::cookies) delete_session_cookies(out);
@@ -204,6 +211,8 @@ handler_result logout(request_context& context, const user::refresh_body& body) 
 
 handler_result list_sessions(request_context& context) {
   CO_TRY(list, co_await context.call(context.user(), user::list_sessions{context.caller->session}));
+  const auto since = sessions_valid_since(context.services());
+  std::erase_if(list.data, [&](const user::session_view& one) { return one.created_at < since; });
   co_return json_response(200, std::move(list));
 }
 
@@ -296,7 +305,7 @@ api_resource session_routes() {
           "in the header Authorization. Pages in a browser ask for `\"cookie\": true`: the tokens "
           "are then set as cookies, and each request except GET must repeat `csrf_token` in the "
           "header X-CSRF-Token.",
-      .path_parameters = {{"id", "The id of the session or the passkey."}},
+      .path_parameters = {{"id", "The id of the session, the passkey or the user."}},
       .example_values = R"({
         "email": "mara@example.com",
         "password": "correct horse battery staple",
@@ -373,8 +382,8 @@ api_resource session_routes() {
            .handler = read_key_set,
            .responses = {json_response_spec<key_set_view>(200, "The key set.")}},
       }};
-  for (const auto& more : {openid_connect_routes(), passkey_routes(), one_time_code_routes(),
-                           sign_in_routes(), sign_up_routes()})
+  for (const auto& more : {second_factor_routes(), openid_connect_routes(), passkey_routes(),
+                           one_time_code_routes(), sign_in_routes(), sign_up_routes()})
     resource.routes.insert(resource.routes.begin(), more.begin(), more.end());
   return resource;
 }

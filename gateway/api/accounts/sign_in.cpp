@@ -4,6 +4,7 @@
 
 #include "actors/accounts/email_claim.hpp"
 #include "gateway/api/shared/message_renderer.hpp"
+#include "gateway/auth/authenticator_codes.hpp"
 #include "gateway/auth/webauthn.hpp"
 #include "gateway/routing/fresh_proof.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -73,6 +74,9 @@ struct sign_in_settings_view {
   bool has_two_steps;
   bool has_provider;
   std::vector<user::passkey_view> passkeys;
+  bool has_authenticator;
+  std::int64_t recovery_codes_left;
+  bool needs_enrolment_link;
 };
 RESALEHUB_DESCRIBE(login_body, email, password, channel, choices)
 RESALEHUB_DESCRIBE(login_code_body, entry, choices)
@@ -81,7 +85,7 @@ RESALEHUB_DESCRIBE(two_steps_body, enabled)
 RESALEHUB_DESCRIBE(sign_in_methods_view, signup_needs_code, signup_needs_invitation, provider_name,
                    passkey_origin)
 RESALEHUB_DESCRIBE(sign_in_settings_view, phone, has_password, has_two_steps, has_provider,
-                   passkeys)
+                   passkeys, has_authenticator, recovery_codes_left, needs_enrolment_link)
 
 handler_result login(request_context& context, const login_body& body) {
   auto& passwords = *context.services().passwords;
@@ -148,11 +152,16 @@ handler_result read_sign_in_methods(request_context& context) {
 
 handler_result read_sign_in_settings(request_context& context) {
   CO_TRY(account, co_await fetch_credentials(context, context.user()));
-  sign_in_settings_view view{.phone = account.sign_in.phone,
-                             .has_password = !account.password_hash.empty(),
-                             .has_two_steps = account.sign_in.has_two_steps,
-                             .has_provider = account.sign_in.provider.has_value(),
-                             .passkeys = {}};
+  const auto& app = account.sign_in.app;
+  sign_in_settings_view view{
+      .phone = account.sign_in.phone,
+      .has_password = !account.password_hash.empty(),
+      .has_two_steps = account.sign_in.has_two_steps,
+      .has_provider = account.sign_in.provider.has_value(),
+      .passkeys = {},
+      .has_authenticator = app.has_value(),
+      .recovery_codes_left = app ? recovery_code_count - std::ssize(app->used_recovery_codes) : 0,
+      .needs_enrolment_link = needs_enrolment_link(context.services(), account)};
   for (const auto& one : account.sign_in.passkeys) view.passkeys.push_back(one.shown);
   co_return json_response(200, view);
 }

@@ -85,6 +85,14 @@ task<result<code_request>> redeem_code(const request_context& context, const cod
                                        code_purpose purpose);
 std::vector<route> one_time_code_routes();
 
+// -- second_factor.cpp ----------------------------------------------------------------------------
+
+/// Refuses with last_second_factor if the caller's role needs a factor, and none would be left
+/// without this passkey. An empty `removed` stands for the authenticator app.
+task<std::optional<problem>> check_factor_remains(const request_context& context,
+                                                  std::optional<user::passkey_id> removed);
+std::vector<route> second_factor_routes();
+
 // -- passkeys.cpp, openid_connect.cpp -------------------------------------------------------------
 
 std::vector<route> passkey_routes();

@@ -6,6 +6,7 @@
 #include "gateway/api/shared/message_values.hpp"
 #include "gateway/api/shared/picture_files.hpp"
 #include "gateway/api/shared/screening.hpp"
+#include "gateway/routing/authorization.hpp"
 #include "gateway/routing/fresh_proof.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -38,7 +39,8 @@ task<std::optional<problem>> check_proof_for_removals(const request_context& con
   if (!ways.is_email_verified) co_return std::nullopt;  // the password is a proof then
   CO_TRY(keys, co_await context.call(context.user(), user::list_keys{}));
   const bool has_keys = std::ranges::count(keys, false, &user::key_summary::for_support) > 0;
-  if (!has_keys && ways.passkeys.empty() && !ways.phone && !ways.provider) co_return std::nullopt;
+  if (!has_keys && !user::has_second_factor(ways) && !ways.phone && !ways.provider)
+    co_return std::nullopt;
   co_return co_await check_fresh_proof(context);
 }
 
@@ -50,6 +52,9 @@ handler_result change_password(request_context& context, const user::password_bo
   if (!matches)
     co_return invalid_field("/current_password", code::validation_failed,
                             "this is not your current password");
+  const bool is_guarded_staff = account.has_role && requires_second_factor(context.services());
+  if (is_guarded_staff && user::has_second_factor(account.sign_in))
+    CO_TRY_VOID(co_await check_fresh_proof(context));
   CO_TRY_VOID(co_await check_proof_for_removals(context, account.sign_in));
   CO_TRY(hash, co_await passwords.hash_new(body.new_password.value, "/new_password"));
   user::change_password command{.checked_hash = account.password_hash,
@@ -57,6 +62,7 @@ handler_result change_password(request_context& context, const user::password_bo
                                 .session = context.caller->session,
                                 .device = client_info_of_request(context).device,
                                 .payout_hold_ms = context.services().options.sign_in.payout_hold};
+  if (is_guarded_staff) command.keeps_staff_factors = true;
   CO_TRY(ended, co_await context.call(context.user(), command));
   for (const auto session : ended.sessions)
     end_session_on_all_loops(context.services(), context.user(), session);

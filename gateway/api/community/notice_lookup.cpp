@@ -28,6 +28,8 @@ struct notice_lookup {
   bool is_about_return = false;
   bool is_about_latest_return = false;
   bool has_title = false;
+  bool has_later_parts = false;
+  bool is_partial_withdrawal = false;
   notice_facts facts = {};
 };
 
@@ -44,6 +46,8 @@ notice_lookup start_lookup(const addressed_notice& one) {
   const auto fields = decode_any_format<messaging::notice_fields>(notice.values);
   if (!fields) return lookup;
   lookup.has_title = fields->title.has_value();
+  lookup.has_later_parts = fields->has_later_parts.has_value();
+  lookup.is_partial_withdrawal = fields->is_partial_withdrawal.has_value();
   lookup.listing = fields->listing_id.value_or(listing_id{});
   lookup.person = fields->person_id.value_or(user_id{});
   if (!lookup.listing.is_none()) return lookup;
@@ -98,13 +102,34 @@ void take_facts(notice_lookup& to, const std::vector<order::history_entry>& hist
       to.is_about_latest_return = false;
   }
 }
+void take_label_facts(notice_lookup& to, const order::view& sold) {
+  if (!to.has_later_parts || !sold.labels) return;
+  if (sold.labels->withheld.amount > 0) to.facts.withheld = sold.labels->withheld;
+  if (!is_parcel_notice(to.of->notice)) return;
+  if (!to.is_about_return) {
+    to.facts.label_price = sold.labels->price;
+    to.facts.postage_paid_by = "order";
+  } else if (to.is_about_latest_return && sold.return_ && sold.return_->postage_paid_by) {
+    to.facts.label_price = sold.labels->return_price;
+    to.facts.postage_paid_by = name_of(*sold.return_->postage_paid_by);
+  }
+}
+void take_unsent_items(notice_lookup& to, const order::view& sold) {
+  if (sold.status != order::phase::paid && sold.status != order::phase::accepted) return;
+  for (const auto& line : sold.lines)
+    if (const auto left = line.item.quantity - line.refunded_quantity; left > 0)
+      to.facts.unsent_items.push_back({.title = line.item.title, .quantity = left});
+}
 void take_facts(notice_lookup& to, const order::view& sold) {
+  take_label_facts(to, sold);
+  if (to.is_partial_withdrawal) take_unsent_items(to, sold);
   const bool is_seller = to.of->reader == sold.seller_id;
   to.person = is_seller ? sold.buyer_id : sold.seller_id;
   if (const auto& address = sold.fulfilment.address; address && is_seller) {
     to.facts.town = address->city.value;
     to.facts.country = address->country.value;
   }
+  if (sold.labels && sold.labels->price.amount > 0) to.facts.postage = sold.labels->price;
   to.listing = sold.lines.front().item.listing_id;
   if (to.is_about_return && !to.is_about_latest_return) return;
   for (const auto& line : sold.lines) {

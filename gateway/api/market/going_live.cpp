@@ -8,6 +8,7 @@
 #include "cluster/node/node_settings.hpp"
 #include "config/carrier_choice.hpp"
 #include "config/payment_keys.hpp"
+#include "config/stage.hpp"
 #include "gateway/api/market/market_examples.hpp"
 #include "gateway/api/market/setup_link.hpp"
 #include "gateway/auth/signed_value.hpp"
@@ -45,6 +46,10 @@ handler_result become_first_owner(request_context& context, const first_owner_bo
   const market::claim_ownership claim{context.user()};
   const auto id = market::derive_id(context.parts());
   CO_TRY_VOID(co_await context.call(context.gateway_request_to(id, claim)));
+  if (shared.ports.entities.cluster_format() >= user::allow_enrolment::since_format) {
+    const user::allow_enrolment enrolment{.session = context.caller->session, .link = {}};
+    CO_TRY_VOID(co_await context.call(context.gateway_request_to(context.user(), enrolment)));
+  }
   // The link proves access to the output of a node, which only an operator has.
   auto promotion = context.request_to(context.user(), user::set_roles{{staff_role::administrator}});
   promotion.by = operator_caller;
@@ -71,9 +76,11 @@ struct checklist_item {
 };
 struct checklist {
   std::vector<checklist_item> data;
+  /// Apart from the items, so that advice does not stop a script that waits for all of them.
+  std::vector<std::string> recommended = {};
 };
 RESALEHUB_DESCRIBE(checklist_item, item, status, missing)
-RESALEHUB_DESCRIBE(checklist, data)
+RESALEHUB_DESCRIBE(checklist, data, recommended)
 
 checklist_item legal_pages_item(const legal_pages::view& published) {
   checklist_item out{checklist_subject::legal_pages};
@@ -127,6 +134,20 @@ checklist_item duties_item(const market::active_settings& settings) {
   return out;
 }
 
+std::vector<std::string> find_recommendations(const options& set,
+                                              const market::active_settings& settings) {
+  std::vector<std::string> codes;
+  const auto& safeguards = settings.safeguards();
+  if (!safeguards.on) codes.emplace_back("no_safeguards");
+  if (!safeguards.on || !safeguards.staff_second_factor) codes.emplace_back("no_second_factor");
+  if (payment_mode_of(set).is_live() && settings.has_checkout() &&
+      set.payouts_first_sales_hold_ms->count() == 0)
+    codes.emplace_back("no_first_sales_hold");
+  if (!find_plain_urls(set).empty() && std::ranges::count(*set.allow_unsafe, "plain_urls") == 0)
+    codes.emplace_back("plain_urls");
+  return codes;
+}
+
 task<checklist_item> backups_item(const gateway_services& shared) {
   checklist_item out{checklist_subject::backups};
   out.lacks_if(shared.options.set->backup_location->empty(), "no_backup_location");
@@ -146,7 +167,8 @@ handler_result read_checklist(request_context& context) {
   co_return json_response(
       200, checklist{{saved, legal_pages_item(pages), mail_item(*shared.options.set),
                       payments_item(*shared.options.set, *settings), backups,
-                      labels_item(*shared.options.set, *settings), duties_item(*settings)}});
+                      labels_item(*shared.options.set, *settings), duties_item(*settings)},
+                     find_recommendations(*shared.options.set, *settings)});
 }
 
 }  // namespace
@@ -172,8 +194,10 @@ api_resource going_live_routes() {
                .is_owner_only = true},
               {.at = {http_method::get, "/v1/admin/market/checklist"},
                .summary = "Lists what the market lacks to go live.",
-               .description = "It is computed from the settings, the legal pages, the options of "
-                              "the node that answers, and the location of the backups.",
+               .description =
+                   "It is computed from the settings, the legal pages, the options of "
+                   "the node that answers, and the location of the backups. `recommended` has the "
+                   "codes of protections that are off; no item is open because of them.",
                .caller = access::administrator,
                .handler = read_checklist,
                .responses = {json_response_spec<checklist>()}},

@@ -3,6 +3,7 @@
 #include "actors/accounts/consents.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/market/active_settings.hpp"
+#include "gateway/api/shared/change_report.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -70,7 +71,12 @@ handler_result publish_legal_page(request_context& context, const legal_page_bod
   const legal_pages::publish command{.page = body.page,
                                      .text = std::move(texts),
                                      .requires_consent = body.requires_consent};
-  co_return co_await context.relay(legal_pages::market_pages_id(context.parts()), command);
+  CO_TRY(response, co_await context.send(
+                       context.request_to(legal_pages::market_pages_id(context.parts()), command)));
+  const std::string page{name_of(body.page)};
+  if (!response.replayed)
+    co_await report_to_administrators(context, user::alert_topic::legal_page_published, page);
+  co_return to_http_response(response, to_document(response.reply));
 }
 
 handler_result give_consent(request_context& context, const consents::page_revision& subject) {
@@ -120,7 +126,8 @@ api_resource legal_page_routes() {
            .key = idempotency_key_rule::required,
            .handler = with_body<publish_legal_page>,
            .responses = {json_response_spec<legal_pages::document>(201)},
-           .problems = {code::limit_exceeded}},
+           .problems = {code::limit_exceeded},
+           .needs_proof_with_safeguards = true},
           {.at = {post, "/v1/me/consents"},
            .summary = "Records your consent to a revision of a page.",
            .description = "A repetition keeps the time of the first consent.",

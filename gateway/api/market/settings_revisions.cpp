@@ -8,7 +8,9 @@
 #include "base/text.hpp"
 #include "gateway/api/market/market_examples.hpp"
 #include "gateway/api/market/storefront.hpp"
+#include "gateway/api/shared/change_report.hpp"
 #include "gateway/api/shared/message_checks.hpp"
+#include "gateway/routing/authorization.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
@@ -72,17 +74,34 @@ std::optional<problem> check_whole_document(const market::market_settings& docum
   return market::refuse_settings(std::move(errors));
 }
 
+/// Refuses what the safeguards of `document` forbid, and what would lock its author out.
+std::optional<problem> check_safeguards(const request_context& context,
+                                        const market::market_settings& document,
+                                        const market::market_settings& stored) {
+  const auto& shared = context.services();
+  const auto after = document.safeguards.value_or(shared.ports.settings.defaults()->safeguards());
+  if (!after.on) return std::nullopt;
+  if (document.safeguards && after.staff_second_factor && context.row.is_for_staff() &&
+      !has_proved_factor(shared, context.rights))
+    return second_factor_problem();
+  return market::refuse_settings(check_security_texts(document, stored));
+}
+
 /// An operator may leave out If-Match, because `market apply` replaces whatever there is.
-handler_result save_settings(request_context& context, const market::market_settings& document,
+handler_result save_settings(request_context& context, const market::market_settings& sent,
                              std::optional<std::uint64_t> restored) {
   auto& ports = context.services().ports;
   const bool is_operator = context.row.served_on == listener::admin;
   if (!is_operator && !context.request.field("if-match"))
     co_return problem{code::version_required, "Send the ETag of GET /v1/market as If-Match."};
-  if (auto refusal = check_whole_document(document)) co_return *std::move(refusal);
+  if (auto refusal = check_whole_document(sent)) co_return *std::move(refusal);
   CO_TRY(latest, co_await read_revision(context, std::nullopt));
   if (context.expected_version.value_or(latest.revision) != latest.revision)
     co_return version_conflict(latest.revision);
+  // An old client and an old revision have no safeguards, and must not turn them off.
+  auto document = sent;
+  if (!document.safeguards) document.safeguards = latest.document.safeguards;
+  CO_TRY_VOID(check_safeguards(context, document, latest.document));
   market::save command{.document = document,
                        .changed = market::changed_members(latest.document, document),
                        .restored = restored};
@@ -92,6 +111,14 @@ handler_result save_settings(request_context& context, const market::market_sett
   context.expected_version = latest.revision;
   CO_TRY(saved, co_await context.call(market::derive_id(context.parts()), command));
   ports.settings.install(document, saved.revision);
+  std::string changed;
+  for (const auto& pointer : command.changed)
+    changed += (changed.empty() ? "" : ", ") + pointer.substr(1);
+  const bool had_safeguards =
+      latest.document.safeguards.value_or(ports.settings.defaults()->safeguards()).on;
+  if (had_safeguards && !changed.empty())
+    co_await report_to_administrators(context, user::alert_topic::settings_changed, changed,
+                                      had_safeguards);
   co_return settings_response({saved.revision, document});
 }
 
@@ -107,7 +134,10 @@ handler_result restore_settings(request_context& context) {
 handler_result preview_settings(request_context& context, const market::market_settings& document) {
   if (auto refusal = check_whole_document(document)) co_return *std::move(refusal);
   const auto current = context.services().settings();
-  const market::active_settings draft{document, current->revision(), current->has_payments()};
+  auto shown = document;
+  if (!shown.safeguards) shown.safeguards = current->safeguards();
+  const market::active_settings draft{std::move(shown), current->revision(),
+                                      current->has_payments()};
   co_return json_response(200, market::storefront_of(draft));
 }
 
@@ -149,12 +179,13 @@ route replace_route(std::string_view pattern, std::vector<code> problems) {
           .summary = "Saves the settings as a new revision.",
           .description =
               "A wrong document changes nothing, and `errors` names each wrong field. "
-              "An unchanged one makes no new revision.",
+              "An unchanged one makes no new revision. Without `safeguards`, the stored ones stay.",
           .caller = access::administrator,
           .handler = with_body<replace_settings>,
           .responses = {json_response_spec<market::market_settings>()},
           .problems = std::move(problems),
-          .has_version = true};
+          .has_version = true,
+          .needs_proof_with_safeguards = true};
 }
 
 route preview_route(std::string_view pattern) {
@@ -193,7 +224,8 @@ api_resource market_routes() {
                .caller = access::administrator,
                .handler = restore_settings,
                .responses = {json_response_spec<market::market_settings>()},
-               .problems = {code::version_required, code::invalid_transition}},
+               .problems = {code::version_required, code::invalid_transition},
+               .needs_proof_with_safeguards = true},
               {.at = {get, "/v1/admin/market/presets"},
                .summary = "Lists the built-in trees of categories, and the built-in synonyms.",
                .caller = access::administrator,

@@ -31,7 +31,8 @@ storefront storefront_of(const active_settings& settings) {
                  .fees = document.fees,
                  .has_checkout = settings.has_checkout(),
                  .delivery = settings.delivery(),
-                 .duties = settings.duties()};
+                 .duties = settings.duties(),
+                 .safeguards = settings.safeguards()};
   for (const auto& page : document.pages) out.pages.push_back({page.id, page.title});
   for (const auto& language : document.languages)
     out.languages.push_back({.code = language.code.value,

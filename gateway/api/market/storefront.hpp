@@ -41,10 +41,11 @@ struct storefront {
   /// The route sends null while the data format has no sizes and countries for listings.
   std::optional<delivery_table> delivery;
   legal_duties duties;
+  safeguard_settings safeguards;  ///< those that apply, also if the document has none
 };
 RESALEHUB_DESCRIBE(storefront, revision, name, slogan, colour, palette, logo, icon, front_page,
                    pages, footer_links, languages, time_zone, countries, currency, currencies,
-                   categories, classified_days, fees, has_checkout, delivery, duties)
+                   categories, classified_days, fees, has_checkout, delivery, duties, safeguards)
 
 struct own_texts {
   std::string language;

@@ -89,9 +89,10 @@ struct payout_terms {
   bool needs_verified_email;
   bool holds_until_completed;
   std::optional<balance::first_sales_hold> first_sales;
+  milliseconds hold_ms;  ///< every earning waits this much longer
 };
 RESALEHUB_DESCRIBE(payout_terms, countries, needs_verified_email, holds_until_completed,
-                   first_sales)
+                   first_sales, hold_ms)
 
 handler_result read_payout_terms(request_context& context) {
   const auto& options = context.services().options;
@@ -99,8 +100,10 @@ handler_result read_payout_terms(request_context& context) {
   payout_terms shown{.countries = *options.set->payouts_countries,
                      .needs_verified_email = options.needs_verified_sellers,
                      .holds_until_completed = holds.holds_until_completed,
-                     .first_sales = holds.first_sales};
+                     .first_sales = holds.first_sales,
+                     .hold_ms = holds.hold_ms};
   const auto settings = context.services().settings();
+  shown.holds_until_completed |= settings->safeguards().on;
   if (shown.countries.empty())
     for (const auto& one : settings->document().countries) shown.countries.push_back(one.value);
   co_return json_response(200, std::move(shown));
@@ -326,7 +329,7 @@ api_resource payout_routes() {
                .key = idempotency_key_rule::required,
                .handler = with_body<write_off_debt>,
                .responses = {json_response_spec<balance::view>()},
-               .problems = {code::invalid_transition},
+               .problems = {code::not_found, code::invalid_transition},
                .moves_money = true}),
           api::command<payout::retry>(retry),
           api::command<payout::mark_paid>(

@@ -17,6 +17,8 @@ namespace {
 /// The partitions start to pause this long before a chosen moment, so that all have paused by then.
 constexpr milliseconds backup_pause_lead{50};
 constexpr milliseconds backup_moment_ahead_max{2000};
+constexpr milliseconds founding_pause{50};
+constexpr int founding_reads_max = 100;
 
 request_envelope make_backup_request(const request_context& context, std::size_t partition,
                                      const backup_step& step) {
@@ -125,10 +127,20 @@ handler_result change_backup_lease(request_context& context, const backup_lease_
   co_return json_response(200, empty_body{});
 }
 
+/// A first node is ready a moment before it has founded its cluster, which records the restore.
+task<result<controller::view>> read_founded_cluster(request_context& context) {
+  for (int reads = 0; reads < founding_reads_max; ++reads) {
+    auto request =
+        context.make_request(controller_id(), request_mode::query, packed(controller::query{}));
+    CO_TRY(record, unpack_answer<controller::view>(co_await context.send(std::move(request))));
+    if (record.partitions_count > 0) co_return record;
+    co_await wait_for_time(context, context.services().ports.clock.now() + founding_pause);
+  }
+  co_return problem{code::shard_unavailable, "The cluster has not been founded yet."};
+}
+
 handler_result read_restore(request_context& context) {
-  auto request =
-      context.make_request(controller_id(), request_mode::query, packed(controller::query{}));
-  CO_TRY(record, unpack_answer<controller::view>(co_await context.send(std::move(request))));
+  CO_TRY(record, co_await read_founded_cluster(context));
   restore_status status{.moment = {}, .restored_at = {}, .money_paused = false};
   if (const auto& restore = record.restore)
     status = {.moment = restore->moment,
@@ -141,6 +153,7 @@ handler_result confirm_restore(request_context& context) {
   // A node of an older format could not decode the command, and no restore leads to that format.
   if (!context.services().ports.cluster->local_view()->restore)
     co_return problem{code::invalid_transition, "This market was not restored."};
+  CO_TRY_VOID(co_await read_founded_cluster(context));
   auto request =
       context.make_request(controller_id(), request_mode::command,
                            packed_as<controller::command>(controller::confirm_restore{}));

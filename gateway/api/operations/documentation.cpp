@@ -3,6 +3,8 @@
 
 #include "base/problem.hpp"
 #include "gateway/api/shared/routes.hpp"
+#include "gateway/pages/page_gzip.hpp"
+#include "gateway/routing/content_negotiation.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
@@ -46,9 +48,14 @@ handler_result list_problem_codes(request_context&) {
 }
 
 template <listener served_on>
-handler_result read_openapi(request_context&) {
+handler_result read_openapi(request_context& context) {
   static const std::string document = openapi_document(api_resources(), served_on);
-  auto out = json_response(200, raw_json{document});
+  static const std::string gzipped = gzip_whole(document);
+  const bool is_gzipped = accepts_gzip(context.request);
+  http_response out;
+  out.body = is_gzipped ? gzipped : document;
+  if (is_gzipped) out.fields.emplace_back("Content-Encoding", "gzip");
+  out.fields.emplace_back("Vary", "Accept-Encoding");
   out.fields.emplace_back("Cache-Control", "public, max-age=300");
   co_return out;
 }

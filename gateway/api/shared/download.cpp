@@ -2,6 +2,7 @@
 
 #include "actors/accounts/user.hpp"
 #include "base/log.hpp"
+#include "gateway/api/shared/change_report.hpp"
 
 namespace resalehub {
 namespace {
@@ -69,6 +70,8 @@ handler_result respond_with_download(const request_context& context, download fi
       context.query_parameters.text_value("separator") == "semicolon" ? ';' : ',';
   const auto stream = std::make_shared<download_stream>(context.loop, file, separator);
   CO_TRY_VOID(co_await stream->read_part());
+  CO_TRY_VOID(
+      co_await report_to_administrators(context, user::alert_topic::data_exported, file.file_name));
   http_response out{.content_type = file.columns.empty() ? "text/plain; charset=utf-8"
                                                          : "text/csv; charset=utf-8",
                     .stream = stream};

@@ -39,8 +39,8 @@ struct download {
 };
 
 /// Reads the first part, so that its failure becomes the response. On a route for staff it first
-/// enters the request into the audit log. A CSV file follows the route's `separator_parameter`, if
-/// it has one. Pass a named variable with std::move.
+/// enters the request into the audit log, and notifies the administrators. A CSV file follows the
+/// route's `separator_parameter`, if it has one. Pass a named variable with std::move.
 handler_result respond_with_download(const request_context& context, download file);
 
 }  // namespace resalehub

@@ -1,5 +1,7 @@
 #include "gateway/api/shared/message_catalog.hpp"
 
+#include <algorithm>
+
 #include "base/json.hpp"
 #include "gateway/api/shared/message_format.hpp"
 
@@ -23,6 +25,24 @@ const std::map<std::string, messages_by_key>& built_in_messages() {
 }
 
 const messages_by_key& english_messages() { return built_in_messages().at("en"); }
+
+bool is_security_text(std::string_view key) {
+  constexpr std::string_view prefixes[] = {"mail.code.",
+                                           "mail.contact.removed.",
+                                           "mail.payout_account.link_created.",
+                                           "mail.user.accessed_by_support.",
+                                           "mail.user.api_key_created.",
+                                           "mail.user.deletion_requested.",
+                                           "mail.user.password_",
+                                           "mail.user.second_factor_",
+                                           "mail.user.sign_in_changed.",
+                                           "mail.staff.coupon_changed.",
+                                           "mail.staff.data_exported.",
+                                           "mail.staff.legal_page_published.",
+                                           "mail.staff.second_factor_reset.",
+                                           "mail.staff.settings_changed."};
+  return std::ranges::any_of(prefixes, [&](std::string_view one) { return key.starts_with(one); });
+}
 
 std::set<std::string> placeholders_of_key(const std::string& key) {
   std::set<std::string> names;

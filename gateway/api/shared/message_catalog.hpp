@@ -17,14 +17,20 @@ namespace resalehub {
 /// The parts of a template's text, in their order. Each but the first is a sentence about a value
 /// that a notice may lack.
 inline constexpr std::string_view template_text_parts[] = {
-    "text",    "items",        "pieces",      "bundle",   "cause",    "refund",  "seller_gets",
-    "balance", "held_balance", "destination", "tracking", "content",  "excerpt", "category",
-    "facts",   "ground",       "reference",   "origin",   "deadline", "redress"};
+    "text",         "items",    "pieces",      "bundle",      "cause",     "withdrawal",
+    "unsent",       "refund",   "seller_gets", "label_costs", "postage",   "balance",
+    "held_balance", "hold",     "first_sales", "destination", "tracking",  "content",
+    "excerpt",      "category", "facts",       "ground",      "reference", "origin",
+    "deadline",     "label",    "withheld",    "outlook",     "redress"};
 std::string template_key(std::string_view name, std::string_view part);
 
 using messages_by_key = std::map<std::string, std::string>;
 const std::map<std::string, messages_by_key>& built_in_messages();  ///< by language
 const messages_by_key& english_messages();
+
+/// Returns true for the texts of messages with a code or a security warning. While the safeguards
+/// are on, the owner cannot reword them: a stolen session could make them ask for the code.
+bool is_security_text(std::string_view key);
 
 /// Returns the placeholders that a text for this key may use: those of the English one, and
 /// `market`.

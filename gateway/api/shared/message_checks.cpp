@@ -2,6 +2,8 @@
 
 #include <unicode/uloc.h>
 
+#include <algorithm>
+
 #include "gateway/api/shared/message_catalog.hpp"
 #include "gateway/api/shared/message_format.hpp"
 #include "gateway/api/shared/message_values.hpp"
@@ -64,6 +66,26 @@ std::vector<field_problem> check_texts_and_zone(const market::market_settings& s
   for (std::size_t i = 0; i < settings.countries.size(); ++i)
     if (!is_country_code(settings.countries[i].value))
       add("/countries/" + std::to_string(i), "must be the code of a country, such as FR");
+  return problems;
+}
+
+std::vector<field_problem> check_security_texts(const market::market_settings& settings,
+                                                const market::market_settings& stored) {
+  std::vector<field_problem> problems;
+  for (std::size_t i = 0; i < settings.languages.size(); ++i) {
+    const auto& language = settings.languages[i];
+    for (const auto& text : language.texts) {
+      const auto has_it = [&](const market::market_language& earlier) {
+        return earlier.code == language.code && std::ranges::count(earlier.texts, text) > 0;
+      };
+      if (!is_security_text(text.first) || std::ranges::any_of(stored.languages, has_it)) continue;
+      problems.push_back(
+          {.pointer =
+               "/languages/" + std::to_string(i) + "/texts/" + text_key_in_pointer(text.first),
+           .code = code::validation_failed,
+           .detail = "carries a code or a security warning, so only the operator can reword it"});
+    }
+  }
   return problems;
 }
 

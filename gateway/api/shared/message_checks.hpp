@@ -14,4 +14,8 @@ namespace resalehub {
 /// zone, and for each unknown country.
 std::vector<field_problem> check_texts_and_zone(const market::market_settings& settings);
 
+/// Returns a problem for each text of `is_security_text` that `stored` does not have already.
+std::vector<field_problem> check_security_texts(const market::market_settings& settings,
+                                                const market::market_settings& stored);
+
 }  // namespace resalehub

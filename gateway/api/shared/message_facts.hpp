@@ -24,6 +24,13 @@ struct notice_facts {
   std::optional<picture_id> picture = {};
   std::string town = {};     ///< to which the parcel goes
   std::string country = {};  ///< of the town, such as "DE"
+  /// The delivery fee, which pays for the market's label or else goes to the seller.
+  std::optional<money> postage = {};
+  // The rest is looked up only for a notice that asks for it, so older ones keep their wording.
+  std::vector<notice_item> unsent_items = {};  ///< that the seller must still send
+  std::optional<money> label_price = {};
+  std::string postage_paid_by = {};    ///< "buyer" or "seller" for a return, otherwise "order"
+  std::optional<money> withheld = {};  ///< from the buyer's refunds, for return labels
 };
 
 /// Calls `done` once, on any thread, with the facts of each notice of the message.

@@ -107,12 +107,13 @@ struct mail_sources {
   const std::vector<notice_facts>& facts;
   const secrets& keys;
   const std::string& button_colour;
+  const market::safeguard_settings& safeguards;
 };
 
 /// Sets the text and the header fields of an e-mail, and returns its HTML without the layout.
 mail_page render_mail_body(const messaging::outgoing_message& message, const mail_sources& from,
                            message_texts& texts, rendered_message& out) {
-  const auto& [site_url, facts, keys, button_colour] = from;
+  const auto& [site_url, facts, keys, button_colour, safeguards] = from;
   mail_page page{.subject = out.subject, .content = {}};
   // Codes aside, a message without an account goes to a visitor, who has no settings.
   page.links_to_settings = !message.recipient.is_none() || message.notices.front().link.empty();
@@ -123,7 +124,7 @@ mail_page render_mail_body(const messaging::outgoing_message& message, const mai
     if (is_digest(message)) page.content += "<h2>" + escape_html(one.subject) + "</h2>\n";
     page.content += html_item(site_url, facts[i], one.title) + html_paragraph(one.text);
     if (!notice.link.empty()) {
-      const auto url = site_url + with_link_secret(keys, notice.link);
+      const auto url = site_url + with_link_secret({keys, safeguards}, notice.link, message.at);
       const auto label = texts.line("mail.open");
       out.text += url + "\n";
       // An upgrade alone does not change the messages of the data formats 5 and 6.
@@ -214,7 +215,8 @@ rendered_message message_renderer::render(const messaging::outgoing_message& mes
     const mail_sources from{.site_url = site_url,
                             .facts = facts,
                             .keys = keys,
-                            .button_colour = settings.palette().light.action};
+                            .button_colour = settings.palette().light.action,
+                            .safeguards = settings.safeguards()};
     const auto page = render_mail_body(message, from, texts, out);
     out.html = html_in_layout(*this, settings, texts, page);
   } else if (message.channel == messaging::channel::sms) {

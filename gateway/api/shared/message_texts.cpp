@@ -39,6 +39,23 @@ std::string fill_utc_time(std::string_view pattern, instant at) {
                                      {"time", utc.substr(11, 5)}});
 }
 
+std::string template_name_of(const messaging::notice& notice,
+                             const messaging::notice_fields& fields) {
+  const auto variant = notice.name + "." + fields.variant.value_or("");
+  return english_messages().contains(template_key(variant, "subject")) ? variant : notice.name;
+}
+
+/// Returns false for a part that is untrue for this notice, or newer than it.
+bool has_template_part(const messaging::notice_fields& fields, std::string_view part) {
+  if (part == "balance") return !fields.holds_until_completed.value_or(false);
+  if (part == "held_balance") return fields.holds_until_completed.value_or(false);
+  // The notice of a sale before version 0.4.0 lacks this field, and keeps its wording.
+  if (part == "postage") return fields.holds_until_completed.has_value();
+  if (part == "cause") return !fields.is_partial_withdrawal;
+  if (part == "withdrawal") return fields.is_partial_withdrawal.has_value();
+  return part != "outlook" || fields.has_later_parts.has_value();
+}
+
 }  // namespace
 
 message_texts::message_texts(const message_files& files, const market::active_settings& settings,
@@ -71,6 +88,15 @@ void message_texts::add_language(const message_files& files, std::string_view ta
 
 // -- texts ----------------------------------------------------------------------------------------
 
+bool message_texts::has_owner_text(const sources& from, const std::string& key) const {
+  if (from.of_owner == nullptr || !from.of_owner->texts.contains(key)) return false;
+  // The words around a security notice could mislead its reader as well.
+  const bool is_frame = key == "mail.open" || key == "mail.settings" || key == "mail.digest" ||
+                        key == "mail.more" || key == "mail.unsubscribe.label";
+  return !settings_.safeguards().on ||
+         !(is_security_text(key) || (is_frame && has_security_notice_));
+}
+
 std::optional<std::string> message_texts::format(const std::string& key,
                                                  const message_arguments& arguments,
                                                  if_value_missing missing) const {
@@ -83,7 +109,7 @@ std::optional<std::string> message_texts::format(const std::string& key,
   };
   for (const auto& one : languages_) {
     // The owner's text was checked when it was saved, but perhaps by another version.
-    if (one.of_owner != nullptr && one.of_owner->texts.contains(key))
+    if (has_owner_text(one, key))
       if (auto text = format_icu(one.of_owner->texts.at(key).value, one.code)) return text;
     if (one.of_operator != nullptr && one.of_operator->texts.contains(key))
       return fill_operator_text(one.of_operator->texts.at(key), arguments);
@@ -120,6 +146,13 @@ std::string message_texts::format_value(const money& amount, value_style style) 
   return format_money(amount, language());
 }
 
+/// Rounds up to whole hours, so that no text promises money too early.
+std::string message_texts::format_value(milliseconds period, value_style) const {
+  const std::int64_t hours = std::chrono::ceil<std::chrono::hours>(period).count();
+  return hours % 24 == 0 ? line("mail.days", {{"count", hours / 24}})
+                         : line("mail.hours", {{"count", hours}});
+}
+
 std::string message_texts::format_value(instant at, value_style style) {
   // The operator's pattern gets UTC, which it may name.
   if (const auto* pattern = find_operator_word(time_pattern_key))
@@ -149,7 +182,10 @@ const std::vector<std::string>* message_texts::find_operator_sentences(
     });
   };
   for (const auto& one : languages_) {
-    if (one.of_owner != nullptr && has_part(one.of_owner->texts)) break;
+    const auto is_of_owner = [&](std::string_view part) {
+      return has_owner_text(one, template_key(name, part));
+    };
+    if (std::ranges::any_of(template_text_parts, is_of_owner)) break;
     if (one.of_operator != nullptr && one.of_operator->sentences.contains(name))
       return &one.of_operator->sentences.at(name);
     if (one.built_in != nullptr && has_part(*one.built_in)) break;
@@ -167,8 +203,8 @@ std::string message_texts::choose_form(const std::string& name, const std::strin
       !has_arguments_for(placeholders_of_key(full_key), arguments))
     return short_key;
   for (const auto& one : languages_) {
-    if (one.of_owner != nullptr && one.of_owner->texts.contains(full_key)) return full_key;
-    if (one.of_owner != nullptr && one.of_owner->texts.contains(short_key)) break;
+    if (has_owner_text(one, full_key)) return full_key;
+    if (has_owner_text(one, short_key)) break;
     if (one.of_operator != nullptr &&
         one.of_operator->texts.contains(template_key(name, "subject")))
       break;
@@ -177,33 +213,41 @@ std::string message_texts::choose_form(const std::string& name, const std::strin
   return short_key;
 }
 
+std::string message_texts::list_items(const std::vector<notice_item>& items) const {
+  std::string listed;
+  for (std::size_t i = 0; i < std::min(items.size(), listed_items_max); ++i) {
+    const auto& [title, quantity] = items[i];
+    listed += (i > 0 ? ", " : "") + (quantity > 1 ? std::to_string(quantity) + " × " : "") + title;
+  }
+  const std::int64_t unlisted = std::ssize(items) - static_cast<std::int64_t>(listed_items_max);
+  if (unlisted <= 0) return listed;
+  return line("mail.title_and_more", {{"title", listed}, {"count", unlisted}});
+}
+
 message_arguments message_texts::arguments_of(const notice_facts& facts) const {
   message_arguments found;
   if (!facts.name.empty()) found["name"] = facts.name;
   if (!facts.town.empty())
     found["destination"] = facts.town + ", " + country_name(facts.country, language());
-  if (facts.items.empty() || (facts.items.size() == 1 && facts.items.front().quantity == 1))
-    return found;
-  std::string items;
-  for (std::size_t i = 0; i < std::min(facts.items.size(), listed_items_max); ++i) {
-    const auto& [title, quantity] = facts.items[i];
-    items += (i > 0 ? ", " : "") + (quantity > 1 ? std::to_string(quantity) + " × " : "") + title;
-  }
-  const auto unlisted = std::ssize(facts.items) - static_cast<std::int64_t>(listed_items_max);
-  if (unlisted > 0)
-    items = line("mail.title_and_more",
-                 {{"title", items}, {"count", static_cast<std::int64_t>(unlisted)}});
-  found["items"] = items;
+  if (facts.postage) found["postage"] = format_value(*facts.postage, value_style::local);
+  if (facts.withheld) found["withheld"] = format_value(*facts.withheld, value_style::local);
+  if (facts.label_price)
+    found["label_price"] = format_value(*facts.label_price, value_style::local);
+  if (!facts.postage_paid_by.empty()) found["postage_paid_by"] = facts.postage_paid_by;
+  if (!facts.unsent_items.empty()) found["unsent_items"] = list_items(facts.unsent_items);
+  if (facts.items.size() > 1 || (!facts.items.empty() && facts.items.front().quantity > 1))
+    found["items"] = list_items(facts.items);
   return found;
 }
 
 rendered_notice message_texts::render(const messaging::notice& notice, const notice_facts& facts,
                                       message_arguments arguments) {
-  const auto subject_key = template_key(notice.name, "subject");
+  if (is_security_text(template_key(notice.name, "subject"))) has_security_notice_ = true;
   auto fields = decode_any_format<messaging::notice_fields>(notice.values);
   // A newer version of the program may have stored the notice.
-  if (!english_messages().contains(subject_key) || !fields)
+  if (!english_messages().contains(template_key(notice.name, "subject")) || !fields)
     return {.subject = notice.name, .text = {}};
+  const auto name = template_name_of(notice, *fields);
   if (fields->buyer_price) fields->amount = fields->buyer_price;
   if (!facts.items.empty()) fields->title = facts.items.front().title;
   // The values are JSON in the data formats 5 and 6. An upgrade alone does not reword such a
@@ -227,25 +271,23 @@ rendered_notice message_texts::render(const messaging::notice& notice, const not
   }
   auto with_facts = arguments;
   with_facts.merge(arguments_of(facts));
-  out.subject = line(choose_form(notice.name, "subject", with_facts), with_facts);
+  out.subject = line(choose_form(name, "subject", with_facts), with_facts);
   // The sentences about looked-up facts continue the full text, so they need it.
-  const auto text_key = choose_form(notice.name, "text", with_facts);
-  if (text_key != template_key(notice.name, "text")) arguments = std::move(with_facts);
+  const auto text_key = choose_form(name, "text", with_facts);
+  if (text_key != template_key(name, "text")) arguments = std::move(with_facts);
   const auto append = [&](const std::string& sentence) {
     if (sentence.empty()) return;
     out.text += (out.text.empty() || sentence.starts_with('\n') ? "" : " ") + sentence;
   };
-  if (const auto* sentences = find_operator_sentences(notice.name)) {
+  if (const auto* sentences = find_operator_sentences(name)) {
     for (const auto& one : *sentences)
       if (has_arguments_for(placeholders_in(one), arguments))
         append(fill_operator_text(one, arguments));
     return out;
   }
-  const std::string_view untrue_part =
-      fields->holds_until_completed.value_or(false) ? "balance" : "held_balance";
   for (const auto part : template_text_parts) {
-    if (part == untrue_part) continue;
-    const auto key = part == "text" ? text_key : template_key(notice.name, part);
+    if (!has_template_part(*fields, part)) continue;
+    const auto key = part == "text" ? text_key : template_key(name, part);
     // A part such as the deadline needs its value even if the owner's text does not show it.
     if (part != "text" && !has_arguments_for(placeholders_of_key(key), arguments)) continue;
     append(format(key, arguments, if_value_missing::drop_text).value_or(""));

@@ -64,12 +64,14 @@ class message_texts {
   enum class if_value_missing { leave_gap, drop_text };
 
   void add_language(const message_files& files, std::string_view tag);
+  bool has_owner_text(const sources& from, const std::string& key) const;
   const std::string* find_operator_word(const std::string& key) const;
   std::optional<std::string> format(const std::string& key, const message_arguments& arguments,
                                     if_value_missing missing) const;
   const std::vector<std::string>* find_operator_sentences(const std::string& name) const;
   std::string choose_form(const std::string& name, const std::string& part,
                           const message_arguments& arguments) const;
+  std::string list_items(const std::vector<notice_item>& items) const;
   message_arguments arguments_of(const notice_facts& facts) const;
   std::string format_value(const std::string& text, value_style) const { return text; }
   std::string format_value(std::int64_t number, value_style) const {
@@ -77,12 +79,14 @@ class message_texts {
   }
   std::string format_value(const entity_id&, value_style) const { return {}; }
   std::string format_value(const money& amount, value_style style) const;
+  std::string format_value(milliseconds period, value_style) const;
   std::string format_value(instant at, value_style style);
 
   const market::active_settings& settings_;
   std::string reader_zone_;
   std::vector<sources> languages_;  ///< in the order of the fallback
   std::string market_name_;
+  bool has_security_notice_ = false;  ///< `render` has got one
   std::optional<time_format> times_;  ///< created for the first time, because that is slow
 };
 

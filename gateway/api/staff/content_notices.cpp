@@ -54,8 +54,10 @@ handler_result send_content_notice(request_context& context, const notice_body& 
       .contact = contact};
   if (body.name) command.allegation.name.emplace(*body.name);
   CO_TRY(sent, co_await context.send(context.gateway_request_to(id, command)));
-  notice_receipt receipt{.notice = std::move(sent.reply),
-                         .secret = link_secret_of(context.services().keys, id)};
+  const auto settings = context.services().settings();
+  auto secret =
+      link_secret_of({context.services().keys, settings->safeguards()}, id, sent.reply.received_at);
+  notice_receipt receipt{.notice = std::move(sent.reply), .secret = std::move(secret)};
   co_return to_http_response(sent, to_document(std::move(receipt)));
 }
 
@@ -107,7 +109,8 @@ api_resource content_notice_routes() {
            .caller = access::anonymous,
            .parameters = {link_secret_parameter},
            .handler = read_own_notice,
-           .responses = {json_response_spec<view>()}},
+           .responses = {json_response_spec<view>()},
+           .problems = {code::gone}},
           list_route<view>({.at = {get, "/v1/admin/cases/{id}/notices"},
                             .summary = "Lists the notices about a case, latest first.",
                             .caller = access::moderator,

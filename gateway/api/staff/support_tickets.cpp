@@ -110,7 +110,8 @@ api_resource support_ticket_routes() {
            .caller = access::anonymous,
            .parameters = {link_secret_parameter},
            .handler = read_visitor_ticket,
-           .responses = {json_response_spec<view>()}},
+           .responses = {json_response_spec<view>()},
+           .problems = {code::gone}},
           {.at = {post, "/v1/visitor/tickets/{id}/messages"},
            .summary = "Writes to support in the ticket of a secret link.",
            .caller = access::anonymous,
@@ -118,7 +119,7 @@ api_resource support_ticket_routes() {
            .parameters = {link_secret_parameter},
            .handler = with_body<post_to_visitor_ticket>,
            .responses = {json_response_spec<view>()},
-           .problems = {code::limit_exceeded}},
+           .problems = {code::gone, code::limit_exceeded}},
           list_route<view>(
               {.at = {get, "/v1/admin/support-tickets"},
                .summary = "Lists the tickets of all users.",

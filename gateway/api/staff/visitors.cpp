@@ -2,6 +2,7 @@
 
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/quota.hpp"
+#include "actors/market/active_settings.hpp"
 #include "gateway/api/shared/secret_link.hpp"
 #include "gateway/server/client_address.hpp"
 
@@ -59,9 +60,21 @@ handler_result without_caching(handler_result responding) {
   co_return response;
 }
 
-bool has_link_secret(const request_context& context, const entity_id& id) {
-  const auto given = context.query_parameters.text_value("secret");
-  return given && equals_in_constant_time(*given, link_secret_of(context.services().keys, id));
+result<entity_id> open_secret_link(const request_context& context, const entity_id& id) {
+  const auto& shared = context.services();
+  const auto settings = shared.settings();
+  const auto in_query = context.query_parameters.text_value("secret");
+  if (in_query && settings->safeguards().on)
+    return problem{code::invalid_parameter,
+                   "Send the secret as the header Link-Secret, because proxies log the query."};
+  const auto given = context.request.field("link-secret").value_or(in_query.value_or(""));
+  const auto validity =
+      check_link_secret({shared.keys, settings->safeguards()}, id, given, shared.now());
+  if (validity == link_validity::expired)
+    return problem{code::gone, "This link has expired. Sign in, or write to support."};
+  return validity == link_validity::valid ? id : entity_id{};
 }
+
+handler_result refuse_secret_link(problem why) { co_return why; }
 
 }  // namespace resalehub

@@ -10,7 +10,10 @@ namespace resalehub {
 
 inline constexpr parameter_spec link_secret_parameter{
     .name = "secret",
-    .description = "The part after `#` in the link of the e-mail. Without it, nothing is found."};
+    .description =
+        "The part after `#` in the link of the e-mail. Without it, nothing is found. Send it as "
+        "the header `Link-Secret` instead: proxies log a query, so a market with safeguards "
+        "refuses this parameter."};
 
 struct visitor_address {
   std::optional<text<1, 254, text_form::secret>> email = {};
@@ -27,7 +30,11 @@ ulid ulid_of_visitor_request(const request_context& context);
 task<result<std::optional<visitor_mail::contact>>> admit_visitor(const request_context& context,
                                                                  const visitor_address& address);
 
-bool has_link_secret(const request_context& context, const entity_id& id);
+/// Returns `id` if the request has its secret, and else an id that no entity has. With the
+/// safeguards, it fails for an expired secret, and for one in the query.
+result<entity_id> open_secret_link(const request_context& context, const entity_id& id);
+
+handler_result refuse_secret_link(problem why);
 
 /// A response to a request without a session would otherwise count as public.
 handler_result without_caching(handler_result responding);
@@ -36,9 +43,9 @@ handler_result without_caching(handler_result responding);
 template <class Message>
 handler_result relay_for_link(const request_context& context, const Message& message) {
   using id_type = typename protocol_of<Message>::id_type;
-  const auto id = context.addressed_entity(id_type::kind);
-  const id_type allowed{has_link_secret(context, id) ? id : entity_id{}};
-  return without_caching(context.relay(context.gateway_request_to(allowed, message)));
+  const auto allowed = open_secret_link(context, context.addressed_entity(id_type::kind));
+  if (!allowed) return refuse_secret_link(allowed.problem());
+  return without_caching(context.relay(context.gateway_request_to(id_type{*allowed}, message)));
 }
 
 }  // namespace resalehub

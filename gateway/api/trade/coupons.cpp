@@ -4,8 +4,10 @@
 #include "gateway/api/trade/coupons.hpp"
 
 #include "actors/accounts/user.hpp"
+#include "actors/market/active_settings.hpp"
 #include "base/text.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
+#include "gateway/api/shared/change_report.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -27,6 +29,33 @@ handler_result list_coupons(request_context& context) {
 handler_result disable_coupon(request_context& context) {
   co_return co_await context.relay(
       coupon::derive_id(context.path_parameters.at(0), context.parts()), coupon::disable{});
+}
+
+handler_result create_market_coupon(request_context& context, const coupon::create_body& body) {
+  const auto& shared = context.services();
+  if (shared.settings()->safeguards().on && !*shared.options.set->admin_moves_money)
+    co_return problem{code::forbidden,
+                      "The market pays for its coupons, so nobody can create one while "
+                      "admin.moves_money is off."};
+  CO_TRY(response, co_await create_coupon(context, body));
+  if (response.status == 201)
+    co_await report_to_administrators(context, user::alert_topic::coupon_changed, body.code.value);
+  co_return response;
+}
+
+handler_result disable_market_coupon(request_context& context) {
+  CO_TRY(response, co_await disable_coupon(context));
+  co_await report_to_administrators(context, user::alert_topic::coupon_changed,
+                                    context.path_parameters.at(0));
+  co_return response;
+}
+
+route as_market_coupon_route(route row) {
+  if (row.at.method == http_method::del) row.handler = disable_market_coupon;
+  if (row.at.method != http_method::post) return row;
+  row.handler = with_body<create_market_coupon>;
+  row.problems.push_back(code::forbidden);
+  return row;
 }
 
 std::vector<route> make_coupon_routes(std::string_view all, std::string_view one) {
@@ -82,11 +111,12 @@ api_resource coupon_routes() {
       })"};
   coupons.routes = make_coupon_routes("/v1/me/seller/coupons", "/v1/me/seller/coupons/{code}");
   for (auto& row : make_coupon_routes("/admin/coupons", "/admin/coupons/{code}"))
-    coupons.routes.push_back(admin_route(std::move(row)));
+    coupons.routes.push_back(admin_route(as_market_coupon_route(std::move(row))));
   for (auto& row : make_coupon_routes("/v1/admin/coupons", "/v1/admin/coupons/{code}")) {
     if (row.at.method == http_method::get) continue;  // staff have /v1/admin/lists/coupons
     row.caller = access::administrator;
-    coupons.routes.push_back(std::move(row));
+    row.needs_proof_with_safeguards = true;
+    coupons.routes.push_back(as_market_coupon_route(std::move(row)));
   }
   return coupons;
 }

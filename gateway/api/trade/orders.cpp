@@ -182,6 +182,10 @@ api_resource order_routes() {
   const auto step = [](std::string_view pattern, std::string_view summary) {
     return route{.at = {post, pattern}, .summary = summary, .problems = {code::invalid_transition}};
   };
+  const auto on_credit = [](route row) {
+    row.problems.push_back(code::credit_exhausted);
+    return row;
+  };
   const auto money_by_hand = [](route row) {
     row.moves_money = true;
     return admin_route(std::move(row));
@@ -264,11 +268,11 @@ api_resource order_routes() {
                .summary = "Accepts a sale and gets its shipping label.",
                .description = "`labels.outbound` then names the shipment. An order gets one label; "
                               "only after a failure does a repetition try again.",
-               .problems = {code::invalid_transition}}),
+               .problems = {code::invalid_transition, code::credit_exhausted}}),
           api::command<order::cancel_label>(
               step("/v1/orders/{id}/cancel-label", "Voids the label, to ship the order yourself.")),
-          api::command<order::request_return_label>(
-              step("/v1/orders/{id}/return-label", "Gets the label for an approved return.")),
+          api::command<order::request_return_label>(on_credit(
+              step("/v1/orders/{id}/return-label", "Gets the label for an approved return."))),
           {.at = {post, "/v1/orders/{id}/hand-over"},
            .summary = "Hands over an order that the buyer picks up.",
            .description = "The buyer gives the seller the code. After five wrong codes, only the "
@@ -280,8 +284,8 @@ api_resource order_routes() {
               step("/v1/orders/{id}/mark-delivered", "Reports that your parcel was delivered.")),
           api::command<order::confirm_receipt>(
               step("/v1/orders/{id}/confirm-receipt", "Confirms that you have received an order.")),
-          api::command<order::cancel>(step("/v1/orders/{id}/cancel",
-                                           "Cancels an order, refunds it and restocks its items.")),
+          api::command<order::cancel>(on_credit(step(
+              "/v1/orders/{id}/cancel", "Cancels an order, refunds it and restocks its items."))),
           {.at = {post, "/v1/orders/{id}/request-return"},
            .summary = "Asks the seller to take items back.",
            .description = "`photos` are up to 10 pictures that you have uploaded. Only both sides "

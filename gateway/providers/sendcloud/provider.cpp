@@ -73,6 +73,7 @@ psp::webhook_reader make_webhook_reader(const options& set) {
   // The signature has no time. A replayed event has the id of the original, and so has no effect.
   const auto read = [secret](std::string_view signature, std::string_view body,
                              instant) -> result<psp::webhook> {
+    if (secret.empty()) return problem{code::invalid_signature, "No signing secret is set."};
     if (!equals_in_constant_time(signature, to_hex(hmac_sha256(secret, body))))
       return problem{code::invalid_signature, "The signature does not match the body."};
     const auto event = api_value::parse(body);

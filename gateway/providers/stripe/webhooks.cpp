@@ -67,7 +67,7 @@ psp::webhook_reader make_webhook_reader(const account_settings& settings) {
   const auto read = [secrets = settings.webhook_secrets, is_live = settings.is_live](
                         std::string_view signature, std::string_view body,
                         instant now) -> result<psp::webhook> {
-    std::optional<problem> invalid;
+    std::optional<problem> invalid = problem{code::invalid_signature, "No signing secret is set."};
     for (const auto& secret : secrets) {
       if (secret.empty()) continue;
       invalid = check_psp_signature(secret, signature, body, now);

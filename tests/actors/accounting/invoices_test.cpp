@@ -9,6 +9,7 @@
 #include "actors/market/market.hpp"
 #include "actors/money/ledger.hpp"
 #include "actors/ports/index_rows.hpp"
+#include "actors/trade/order.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/market_facts.hpp"
 
@@ -27,6 +28,7 @@ class invoicing_market {
  public:
   instant now = start_of("2026-01") + std::chrono::days{9};
   bool has_accounts = true;
+  std::uint32_t format = data_format;
 
   void set_rate(std::int64_t vat_bp, bool is_on = true) {
     const market::invoice_duty duty{is_on, vat_bp, "Market Ltd", "1 Main Street", "DE1"};
@@ -48,6 +50,25 @@ class invoicing_market {
     after.returned = of_price + of_fee;
     after.returned_buyer_fee = of_fee;
     change(order, after);
+  }
+  /// Refunds the order in full. The ledger misses a step that has moved `lost` from the commission
+  /// to the buyer's fee.
+  void refund_all(int number, std::int64_t lost) {
+    auto& sold = sales_.at(number);
+    order::state s{};
+    s.details.seller = sold.seller;
+    s.details.lines = {{.number = 1, .item = {{}, sold.seller, "Bicycle", 1, sold.paid}}};
+    s.details.total = sold.paid;
+    s.details.placed_at = now;
+    s.id = id_of_order(number);
+    s.phase = order::phase::refunded;
+    s.counts_parts = true;
+    s.refunded_items[1] = 1;
+    s.reported.refunded = sold.paid.amount;
+    refunded_orders_.push_back({.id = s.id, .state = packed(s)});
+    sold.commission -= lost;
+    sold.buyer_fee += lost;
+    set_returned(number, sold.paid.amount - sold.buyer_fee, sold.buyer_fee);
   }
   void click(std::int64_t cost) {
     std::vector<effect> effects;
@@ -99,6 +120,7 @@ class invoicing_market {
       }
       facts.entities[id] = {audit, {}, true, true};
     }
+    for (const auto& one : refunded_orders_) facts.entities[one.id] = {one, {}, true, true};
     for (const auto& [key, value] : rows_["ledger"])
       facts.transactions.push_back(unpack_trusted<ledger::transaction>(value));
     std::vector<std::string> details;
@@ -121,16 +143,19 @@ class invoicing_market {
     if (!one) one = find_entity_kind(id.kind)->make_entity();
     return *one;
   }
+  static order_id id_of_order(int number) {
+    return {7, derive_ulid("order", std::to_string(number))};
+  }
   void change(int order, const ledger::sale& after) {
-    const order_id id{7, derive_ulid("order", std::to_string(order))};
+    const auto id = id_of_order(order);
     std::vector<effect> effects;
     ledger::post_sale(effects, {.self = id, .now = now, .version = ++posts_},
                       std::exchange(sales_.at(order), after), after, invoiced_buyer);
     carry_out({}, effects);
   }
   bool decide(const delivery& one) {
-    const auto made =
-        entity(one.to).decide(one.command, {.self = one.to, .caller = one.by, .now = now});
+    const auto made = entity(one.to).decide(
+        one.command, {.self = one.to, .caller = one.by, .now = now, .format = format});
     if (made) carry_out(one.to, made->effects);
     return made.ok();
   }
@@ -167,6 +192,7 @@ class invoicing_market {
   std::deque<delivery> queue_;
   std::optional<set_timer> timer_;
   std::vector<ledger::sale> sales_;
+  std::vector<audited_entity> refunded_orders_;
   std::uint64_t revision_ = 0;
   std::uint64_t posts_ = 0;
 };
@@ -303,6 +329,44 @@ TEST_CASE("a month's fees are invoiced after its end, and later refunds get cred
   CHECK(std::ranges::count(shared, "the number of people with the series S2 is 2, not 1") == 2);
 }
 
+TEST_CASE("the last credit note takes the net and the VAT that are left") {
+  invoicing_market market;
+  market.format = GENERATE(7U, 8U);
+  market.set_rate(1900);
+  const auto first = market.sell(1000);
+  const auto second = market.sell(1000);
+  market.go_to("2026-02");
+  market.set_returned(first, 10'000);
+  market.go_to("2026-03");
+  market.set_returned(second, 10'000);
+  market.go_to("2026-04");
+  const std::string last = market.format == 7 ? "-840+-160\n" : "-841+-159\n";
+  CHECK(describe_documents(market.documents_of(invoiced_seller)) ==
+        "S1-0001 invoice 2026-01: commission 2x 1681+319\n"
+        "S1-0002 credit_note 2026-02 corrects S1-0001: commission 1x -840+-160\n"
+        "S1-0003 credit_note 2026-03 corrects S1-0001: commission 1x " +
+            last);
+  CHECK(market.recount().empty());
+  if (market.format == 7)
+    CHECK(market.recount([](invoice_series::state& s) { s.rounded_alone = 0U; }) ==
+          std::vector<std::string>{"the amounts of S1-0003 do not add up"});
+}
+
+TEST_CASE("verify finds a fee of a fully refunded order, unless it precedes the upgrade") {
+  invoicing_market market;
+  market.format = 7;
+  market.set_rate(1900);
+  market.refund_all(market.sell(1000, 1000), 500);
+  market.format = 8;
+  market.go_to("2026-02");
+  market.refund_all(market.sell(1000, 1000), 0);
+  CHECK(market.recount().empty());
+  market.refund_all(market.sell(1000, 1000), 500);
+  CHECK_THAT(market.recount(), Catch::UnorderedEquals(std::vector<std::string>{
+                                   "the commission of a fully refunded order is 500, not 0",
+                                   "the buyer's fee of a fully refunded order is -500, not 0"}));
+}
+
 TEST_CASE("orders and customers that continue on the next page count once") {
   invoicing_market market;
   market.set_rate(0);
@@ -374,7 +438,8 @@ TEST_CASE("golden bytes of invoice events decode") {
                   months_added{"2026-01", "2026-02"}, closing_started{"2026-01"},
                   ledger_page_read{"ord", {"2026-01", true, invoiced_seller}}, ledger_read{},
                   charges_sent{"usr", true, {invoiced_seller, {charge}}, {invoiced_buyer}},
-                  documents_counted{invoiced_seller, {{1, 0, amount}}}, month_closed{noon}});
+                  documents_counted{invoiced_seller, {{1, 0, amount}}}, month_closed{noon},
+                  upgrade_noticed{noon}});
 }
 
 }  // namespace resalehub::accounting

@@ -554,6 +554,71 @@ TEST_CASE("the renewal of an old hash ends nothing, and loses to a new password"
   one.when(gateway_caller, renewal).then();
 }
 
+namespace {
+
+given_user staff_with_app() {
+  return with({begun, registered{noon}, session_opened{1, noon},
+               roles_set{{staff_role::administrator}}, app_added{7, 100}});
+}
+prove_app_code app_try(app_code entered) {
+  return {.session = 1, .app_seed = 7, .entered = entered};
+}
+
+}  // namespace
+
+TEST_CASE("no code of an authenticator app works twice", "[sign_in]") {
+  auto one = staff_with_app();
+  one.when(ann, app_try({.step = 100})).then(app_code_refused{noon});
+  one.when(bob, app_try({.step = 101})).refused(code::not_found);
+  one.when(ann, add_app{1, 7, 101}).refused(code::already_exists);
+  for (const auto& entered : {app_code{.step = 101}, app_code{.recovery_code = 3}}) {
+    one.when(ann, app_try(entered)).then(app_code_used{entered}, factor_proved{1, noon});
+    one.after(ann, app_try(entered))
+        .when(ann, app_try(entered))
+        .then(app_code_refused{noon})
+        .completes_deferred(nth_request(1), code::invalid_otp);
+  }
+}
+
+TEST_CASE("the wait after wrong codes of an app doubles, also for the right code", "[sign_in]") {
+  using std::chrono::minutes;
+  auto one = staff_with_app();
+  const auto right = app_try({.step = 101});
+  for (std::uint32_t n = 0; n < app_failures_without_wait; ++n) one.after(ann, app_try({}));
+  one.when(ann, right).refused(code::otp_locked);
+  one.at(noon + minutes{1}).after(ann, app_try({}));
+  one.at(noon + minutes{2}).when(ann, right).refused(code::otp_locked);
+  one.at(noon + minutes{3}).after(ann, right);
+  CHECK(one.state().sign_in.app->failures == 0);
+}
+
+TEST_CASE("a new password keeps a second factor only for staff who need it", "[sign_in]") {
+  reset_password reset{.email = mail, .password_hash = "new"};
+  change_password change{.checked_hash = "hash", .password_hash = "new", .session = 1};
+  const auto keeps_app = [&](const given_user& one) {
+    const bool is_kept = one.when(gateway_caller, reset).state().sign_in.app.has_value();
+    CHECK(one.when(ann, change).state().sign_in.app.has_value() == is_kept);
+    return is_kept;
+  };
+  CHECK_FALSE(keeps_app(staff_with_app()));
+  reset.keeps_staff_factors = true;
+  change.keeps_staff_factors = true;
+  CHECK(keeps_app(staff_with_app()));
+  CHECK_FALSE(keeps_app(staff_with_app().after(operator_caller, set_roles{})));
+}
+
+TEST_CASE("a reset of the second factor ends all sessions, and its link works once", "[sign_in]") {
+  active().when(operator_caller, reset_factors{5}).refused(code::invalid_transition);
+  auto one = staff_with_app().after(operator_caller, reset_factors{5});
+  CHECK(one.state().sessions.empty());
+  CHECK_FALSE(has_second_factor(one.state().sign_in));
+  one.after(gateway_caller, open_session{}).after(gateway_caller, open_session{});
+  one.when(gateway_caller, allow_enrolment{2, 6}).refused(code::gone);
+  one.after(gateway_caller, allow_enrolment{2, 5});
+  one.when(gateway_caller, allow_enrolment{2, 5}).then();
+  one.when(gateway_caller, allow_enrolment{3, 5}).refused(code::gone);
+}
+
 TEST_CASE("golden bytes of user events decode") {
   check_golden<event>("user",
                       {anonymized{},
@@ -563,6 +628,13 @@ TEST_CASE("golden bytes of user events decode") {
                        merged{bob},
                        seller_adopted{},
                        first_password_set{"new"},
+                       app_added{7, 100},
+                       app_removed{},
+                       app_code_used{{.step = 101}},
+                       app_code_refused{noon},
+                       factor_proved{1, noon},
+                       factors_reset{5},
+                       enrolment_allowed{1, noon},
                        kind_declared{{1, as_business()}},
                        alerted{{alert_topic::approval_requested, nth<approval_id>(1), noon}},
                        roles_set{{staff_role::support}},

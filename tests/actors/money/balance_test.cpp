@@ -1,5 +1,6 @@
 #include "actors/money/balance.hpp"
 
+#include "actors/market/presets.hpp"
 #include "actors/money/payout.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
@@ -35,6 +36,31 @@ TEST_CASE("one decision claims all available earnings, once", "[ledger]") {
   full.when(self, pay_out{}).then(claimed{payout, {900, eur}}, unscheduled{});
   full.after(self, pay_out{}).when(operator_caller, pay_out{}).then();
   CHECK(full.when(earned, available(1)).reply_as<payout_id>() != payout);
+}
+
+TEST_CASE("labels, refunds and cancellations share one credit", "[ledger]") {
+  using enum credit_purpose;
+  auto settings = market::default_settings();
+  settings.safeguards = market::safeguard_settings{.on = true, .credit = 1000};
+  const auto order = nth<order_id>(1);
+  auto seller = onboarded().in_market(settings);
+  seller.when(order, use_credit{label, 0, 1490}).then();
+  seller.when(order, use_credit{refund, 1491, 1490}).refused(code::credit_exhausted);
+  seller.after(order, use_credit{refund, 490, 490});
+  seller.when(order, use_credit{label, 0, 510}).then();
+  seller.when(order, use_credit{label, 0, 511}).refused(code::credit_exhausted);
+
+  // The debt replaces its reservation, and a pending earning does not make up for it.
+  seller.after(order, charge_postage{nth<shipment_id>(1), {490, eur}, 490});
+  seller.after(earned, book{.order = order, .currency = eur, .change = {.pending = 9000}});
+  seller.when(order, use_credit{refund, 510, 490}).then(credit_use{.reserved = 510});
+  seller.when(order, use_credit{refund, 511, 490}).refused(code::credit_exhausted);
+
+  seller.after(order, use_credit{cancellation, 6000});
+  seller.when(order, use_credit{cancellation, 1}).refused(code::credit_exhausted);
+  const charge_advertising click{{1, eur}};
+  CHECK(seller.when(nth<campaign_id>(1), click).reply_as<std::int64_t>() == no_funds);
+  seller.at(noon + cancellation_memory).when(order, use_credit{label, 0, 510}).then();
 }
 
 TEST_CASE("the clicks until a payout are one of its items", "[ledger]") {
@@ -183,7 +209,8 @@ TEST_CASE("golden bytes of balance events and payout items decode", "[ledger]") 
        destination_set{self, {2, "acct", daily}}, scheduled{noon}, held{noon}, unscheduled{},
        first_sale_counted{nth<order_id>(1), noon}, leftovers_added{{"acct", {{7, eur}}}},
        written_off{ann, {900, eur}}, counted{{8104, eur, 1, 900, 100}},
-       rated{{true, 5, {{2026, true, {money{900, eur}}}}}}, tax_hold{3, true}});
+       rated{{true, 5, {{2026, true, {money{900, eur}}}}}}, tax_hold{3, true},
+       credit_use{490, 55, noon}});
   check_golden<std::variant<payout_item>>(
       "payout_item", {payout_item{nth<payout_id>(1), nth<order_id>(1), {900, eur}, noon}});
 }

@@ -64,6 +64,15 @@ std::string posted_by(const command_outcome<state, event>& outcome) {
   if (rows.empty()) return "nothing";
   return std::string{name_of(unpack_trusted<ledger::transaction>(rows.at(0).value).reason)};
 }
+/// Returns the balance's answer to the question that the payout asks after a wait.
+receive_answer confirmation_for(const entity& one, std::optional<problem> refused = {}) {
+  const auto asked = one.when(self, resume{}).effects<send>().at(0);
+  return {.tag = asked.tag, .refused = std::move(refused)};
+}
+std::string step_after_retry(entity one) {
+  one.after(operator_caller, retry{});
+  return step_of(one.when(self, confirmation_for(one)));
+}
 bool is_stuck(const entity& one) { return one.rows().back().index == stuck_index; }
 
 }  // namespace
@@ -114,7 +123,8 @@ TEST_CASE("a long lack of funds reaches an operator, and then fails the payout",
   waiting.when(self, answer_to("transfer/3", not_yet)).then(failed{not_yet.failure_code});
   // The second step has a time of its own.
   CHECK_FALSE(is_stuck(waiting.after(self, answer_to("transfer/3", transfer))));
-  waiting.after(self, answer_to("payout/3", not_yet)).after(self, resume{});
+  waiting.after(self, answer_to("payout/3", not_yet));
+  waiting.after(self, confirmation_for(waiting));
   waiting.at(noon + days{35}).when(self, answer_to("payout/4", not_yet)).then_a<failed>();
 }
 
@@ -124,8 +134,14 @@ TEST_CASE("a payout sends what has arrived, when it is available", "[ledger]") {
   CHECK(step_of(pending().when(self, converted)) == "none");
   CHECK(pending().when(self, converted).effects<set_timer>().at(0).at == tomorrow);
   auto sent = with_leftover(80).after(self, converted).at(tomorrow);
-  CHECK(amount_sent_by(sent.when(self, resume{})) == money{352'300, huf});
-  sent.after(self, resume{}).after(self, answer_to("payout/0", in_transit));
+  // A ban cannot take the money back any more, but a new password delays it.
+  const problem stopped{code::invalid_transition, "stopped"};
+  sent.when(self, confirmation_for(sent, stopped)).then(resumed{});
+  const auto later = tomorrow + std::chrono::hours{5};
+  const auto held = confirmation_for(sent, problem{stopped}.with("held_until", later.unix_ms));
+  CHECK(sent.when(self, held).then().effects<set_timer>().at(0).at == later);
+  CHECK(amount_sent_by(sent.when(self, confirmation_for(sent))) == money{352'300, huf});
+  sent.after(self, confirmation_for(sent)).after(self, answer_to("payout/0", in_transit));
   CHECK(forints_left_by(sent.when(self, answer_to("read/0", arrived))) == 13);
   // The reversal takes the whole transfer back, so the earlier leftover is there again.
   sent.after(self, answer_to("read/0", arrived));
@@ -169,12 +185,10 @@ TEST_CASE("the ledger follows the provider's balance, once for each payout", "[l
 }
 
 TEST_CASE("a retried payout repeats only the step that has failed", "[ledger]") {
-  CHECK(
-      step_of(pending().after(self, answer_to("transfer/0", no)).when(operator_caller, retry{})) ==
-      "transfer/1");
+  CHECK(step_after_retry(pending().after(self, answer_to("transfer/0", no))) == "transfer/2");
   auto stuck = on_its_way().after(self, answer_to("read/0", bounced));
   stuck.when(ann, retry{}).refused(code::not_found);
-  CHECK(step_of(stuck.when(operator_caller, retry{})) == "payout/1");
+  CHECK(step_after_retry(stuck) == "payout/2");
   stuck.after(operator_caller, retry{});
   for (const auto& late : {answer_to("read/0", bounced), answer_to("read/0", arrived),
                            answer_to("payout/0", in_transit), answer_to("transfer/0", transfer)})

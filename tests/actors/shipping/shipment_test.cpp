@@ -184,6 +184,14 @@ TEST_CASE("a shipment asks the carrier by itself, and notices a lost parcel", "[
   waiting.at(noon + days{30}).when(self, news({})).then();
 }
 
+TEST_CASE("a parcel whose receipt is confirmed is never lost", "[shipment]") {
+  auto lost = on_its_way().at(noon + days{14}).after(self, news({{accepted, noon}}));
+  for (auto one : {ready(), on_its_way(), lost}) {
+    one.after(sale, note_receipt{}).at(noon + days{28}).after(self, news({{accepted, noon}}));
+    CHECK((one.state().phase == phase::delivered && !one.state().trouble));
+  }
+}
+
 TEST_CASE("only the sender gets the label, and only while it is ready", "[shipment]") {
   CHECK(ready().ask(ann, read_label{}).ok());
   for (const auto& other : std::vector<entity_id>{bob, nth<user_id>(3), staff_caller})
@@ -209,6 +217,7 @@ TEST_CASE("a shipment follows its transition table", "[shipment]") {
     std::vector<tried_command<command>> all{{role::saga, sale, buy{lamp}},
                                             {role::saga, sale, buy{lamp, 2}},
                                             {role::saga, sale, void_label{}},
+                                            {role::saga, sale, note_receipt{}},
                                             {role::system, self, answer_to("rate/1", cheapest)},
                                             {role::system, self, answer_to("label/1", report())},
                                             {role::system, self, answer_to("label/1", no_contract)},
@@ -228,7 +237,7 @@ TEST_CASE("golden bytes of shipment events decode", "[shipment]") {
        bought{{"ref", "0034", "https://example.com", noon}},
        refused{{no_contract.reason, "no contract"}}, scanned{{delivered, noon}, noon, true},
        went_silent{}, void_requested{noon}, void_accepted{}, voided{},
-       trouble_raised{trouble::lost}, trouble_dismissed{}, arrived{}, sent_back{}});
+       trouble_raised{trouble::lost}, trouble_dismissed{}, arrived{}, sent_back{}, note_receipt{}});
 }
 
 }  // namespace resalehub::shipment

@@ -90,7 +90,8 @@ TEST_CASE("golden bytes of coupon events decode", "[coupon]") {
   check_golden<event>("coupon", {created{{once.body, ann}, noon}, disabled{}, counted{paid}});
   check_golden<coupon_counter::event>(
       "coupon_counter",
-      {coupon_counter::use_reserved{first, {1, bob}}, paid, coupon_counter::use_given_back{}});
+      {coupon_counter::use_reserved{first, {1, bob}}, paid, coupon_counter::use_given_back{},
+       coupon_counter::use_reserved{first, {1, bob, 500}}, coupon_counter::use_given_back{500}});
 }
 
 }  // namespace resalehub::coupon

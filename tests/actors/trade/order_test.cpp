@@ -875,7 +875,15 @@ TEST_CASE("golden bytes of order events decode", "[order]") {
        withdrawals_taken_up{},
        adopted{self, {purchase, sold(), phase::shipped, noon, box, {90, 5, 300}}, 2},
        withdrawal_carried_out{{"withdraw", phase::returning, entry}},
-       labels_changed{{.links = {{0, {.id = nth<shipment_id>(1)}}}, .withheld = 5}}});
+       labels_changed{{.links = {{0, {.id = nth<shipment_id>(1)}}}, .withheld = 5}},
+       parts_assigned{nth<refund_id>(1), {{{1, 2}}, 3, 4, {{2, 5}}}},
+       bundle_recounted{{{1, 50}}},
+       refund_delayed{490},
+       credit_changed{{1,
+                       2,
+                       {nth<refund_id>(1)},
+                       credit_request{7, credit_step::label, true, 490, {nth_request(1)}},
+                       true}}});
 }
 
 }  // namespace resalehub::order

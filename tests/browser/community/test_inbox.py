@@ -6,8 +6,10 @@ from harness.codes import confirm
 from harness.waiting import wait_until
 from playwright.sync_api import expect
 
-# Chromium's own push service is on the internet.
+# Chromium's own push service is on the internet, and its headless shell always reports that
+# notifications are denied.
 PUSH_SERVICE = """
+    Object.defineProperty(Notification, 'permission', {value: 'default'});
     const keys = {p256dh: 'B'.repeat(87), auth: 'A'.repeat(22)};
     const subscription = {endpoint: 'http://127.0.0.1:1/push', toJSON: () => ({keys}),
                           unsubscribe: async () => delete localStorage.subscribed};

@@ -3,6 +3,7 @@
 import json
 
 from conftest import ROOT
+from harness.codes import app_code
 from playwright.sync_api import expect
 from shop.test_pages import AXE, violations, wait_until_loaded
 from shop.test_shop import button
@@ -36,7 +37,8 @@ def open_tab(page, name):
 def assert_accessible(page):
     """Runs axe-core in both schemes, and checks that nothing is wider than a small phone."""
     wait_until_loaded(page)
-    page.evaluate(AXE)
+    if page.evaluate("!window.axe"):
+        page.evaluate(AXE)
     for scheme in "dark", "light":
         page.emulate_media(color_scheme=scheme)
         assert violations(page) == "", f"{page.url} in the {scheme} scheme"
@@ -44,3 +46,13 @@ def assert_accessible(page):
     page.set_viewport_size({"width": 360, "height": 740})
     assert page.evaluate("document.documentElement.scrollWidth") <= 360, page.url
     page.set_viewport_size(size)
+
+
+def add_app_in_setup(page, click=lambda element: element.click(),
+                     fill=lambda element, text: element.fill(text)):
+    """Passes the step of the setup that asks for a second factor."""
+    click(page.get_by_role("button", name="Add an authenticator app"))
+    key = page.locator(".typed-key").inner_text()
+    fill(page.get_by_label("Six-digit code"), app_code(key))
+    click(page.get_by_role("button", name="Confirm", exact=True))
+    click(page.get_by_role("button", name="I have kept them"))

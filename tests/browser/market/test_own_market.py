@@ -9,7 +9,7 @@ from harness.market import change_market, owner, setup_link
 from harness.node import Node
 from harness.story import PASSWORD, Market, euros
 from harness.waiting import wait_until
-from market.owner_steps import LOGO, assert_accessible, settings_of, texts_in
+from market.owner_steps import LOGO, add_app_in_setup, assert_accessible, settings_of, texts_in
 from playwright.sync_api import expect
 from shop.test_shop import button, field, fill, heading, link
 
@@ -49,6 +49,7 @@ def set_up_market(page):
     for name, text in account.items():
         steps.fill(field(page, name), text)
     steps.click(button(page, "Create account"))
+    add_app_in_setup(page, steps.click, steps.fill)
 
     expect(heading(page, "What is your market called?")).to_be_visible()
     steps.fill(field(page, "Name"), NAME)

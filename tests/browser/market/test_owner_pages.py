@@ -5,12 +5,13 @@ import json
 import pytest
 from harness import pictures
 from harness.market import change_market, owner
+from harness.story import PASSWORD
 from market.owner_steps import LOGO, assert_accessible, open_tab, save, settings_of
 from playwright.sync_api import expect
 from shop.test_shop import button, field, fill, heading, link, wait_until_listed
 
 PATHS = ["", "/look", "/front-page", "/pages", "/categories", "/fees", "/languages", "/regions",
-         "/delivery", "/search", "/places", "/history"]
+         "/delivery", "/safeguards", "/search", "/places", "/history"]
 HOSTILE = "</script><img src=x onerror=hit()>'{a}\"&amp;$&"
 
 
@@ -68,6 +69,26 @@ def test_the_checklist_says_what_to_do_and_follows_it(page):
     link(page, "Your market").click()
     expect(link(page, "Write the terms of use")).to_be_visible()
     expect(link(page, "Write the imprint")).to_have_count(0)
+
+
+def test_the_checklist_leads_to_the_safeguards_and_the_history_names_them(market, page):
+    page.goto("/owner")
+    link(page, "Turn on the safeguards").click()
+    page.get_by_label("Apply the safeguards").check()
+    expect(field(page, "Credit in EUR")).to_have_value("50.00")
+    field(page, "Credit in EUR").fill("12.50")
+    expect(page.get_by_text("you have advanced €12.50")).to_be_visible()
+    page.get_by_label("Require a second factor").uncheck()
+    assert_accessible(page)
+    save(page)
+    saved = settings_of(market)["safeguards"]
+    assert {"on": True, "credit": 1250, "staff_second_factor": False}.items() <= saved.items()
+
+    open_tab(page, "History")
+    newest = page.get_by_role("main").locator(".revision").first
+    expect(newest).to_contain_text("Olivia changed: Safeguards")
+    newest.get_by_text("Details").click()
+    expect(newest).to_contain_text("Safeguards › Credit for one person €12.50")
 
 
 def test_the_look_is_previewed_and_then_shown_without_a_reload(market, page):
@@ -289,10 +310,16 @@ def test_hostile_names_and_texts_stay_text(market, browse, olivia):
     assert hits == []
 
 
+@pytest.fixture(scope="module")
+def viewer(node):
+    return owner(node)
+
+
+@pytest.mark.usefixtures("olivia")
 @pytest.mark.parametrize("locale", ["en-GB", "de-DE"])
 @pytest.mark.parametrize("path", PATHS)
-def test_page_is_accessible(browse, olivia, path, locale):
-    page = browse(olivia, locale=locale)
+def test_page_is_accessible(kept_tab, viewer, path, locale):
+    page = kept_tab(viewer.email, PASSWORD, locale)
     page.goto(f"/owner{path}")
     expect(page.locator(".owner-nav [aria-current]")).to_have_attribute("href", f"/owner{path}")
     assert_accessible(page)

@@ -4,7 +4,7 @@ import pytest
 from harness.market import setup_link
 from harness.node import Node
 from harness.story import PASSWORD, Market
-from market.owner_steps import LOGO, assert_accessible, settings_of
+from market.owner_steps import LOGO, add_app_in_setup, assert_accessible, settings_of
 from playwright.sync_api import expect
 from shop.test_shop import button, field, fill, heading, link
 
@@ -31,7 +31,7 @@ def test_a_wrong_or_used_link_says_so(node, market, browse):
 
     first = browse(market.person())
     first.goto(setup_link(node))
-    expect(heading(first, "What is your market called?")).to_be_visible()
+    expect(heading(first, "Protect your account")).to_be_visible()
 
     second = market.person()
     for late in page, browse(second):
@@ -52,6 +52,7 @@ def test_the_steps_outlast_a_sign_in_and_reloads(node, market, browse):
     expect(heading(page, "Sign in")).to_be_visible()
     fill(page, {"Email": person.email, "Password": PASSWORD})
     button(page, "Sign in").click()
+    add_app_in_setup(page)
 
     button(page, "Continue").click()
     expect(field(page, "Name")).to_have_accessible_description("Fill this in.")
@@ -84,6 +85,7 @@ def test_the_steps_outlast_a_sign_in_and_reloads(node, market, browse):
     assert {"name": "Kamera Ichiba", "colour": "#6d28d9", "currency": "JPY", "fees": [],
             "time_zone": "Asia/Tokyo"}.items() <= saved.items()
     assert saved["logo"]
+    assert saved["safeguards"]["on"] and saved["safeguards"]["staff_second_factor"]
     assert {one["way_to_sell"] for one in saved["categories"]} == {"contact"}
     page.goto("/setup")
     expect(heading(page, "Kamera Ichiba is set up")).to_be_visible()

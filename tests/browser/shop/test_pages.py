@@ -97,6 +97,8 @@ PAGES = {
 }
 # The pages of which the manual shows a picture.
 PICTURED = {"listing", "checkout", "order", "conversation", "payouts"}
+# The dark scheme changes only colours, and only these rules of axe-core look at them.
+COLOUR_RULES = ["color-contrast", "link-in-text-block"]
 LANGUAGES = {"en": "en-GB", "de": "de-DE"}
 JAVASCRIPT_BYTES_MAX = 150_000
 PICTURE_BYTES_MAX = 60_000
@@ -176,37 +178,18 @@ def ids(node):
     }
 
 
-@pytest.fixture(scope="module")
-def browsers(chromium, node, ids):
-    """A function that returns the browser of a person in a language. It opens each once."""
-    opened = {}
-
-    def browser_of(name, language):
-        key = name, language
-        if key not in opened:
-            email = name and f"{name}@demo.example"
-            opened[key] = open_context(chromium, node.http, email, demo.PASSWORD,
-                                       locale=LANGUAGES[language])
-        return opened[key]
-
-    yield browser_of
-    for context in opened.values():
-        context.close()
-    assert [error for context in opened.values() for error in context.errors] == []
-
-
 def wait_until_loaded(page):
     expect(page.get_by_role("heading", level=1)).to_be_visible()
     expect(page.locator("[data-served], .loading, .spinner, .progress:not([hidden])")
            ).to_have_count(0)
 
 
-def violations(page):
+def violations(page, **options):
     """Returns what axe-core finds, a line for each rule with the elements that break it."""
     found = page.evaluate("""async (options) => (await axe.run(document, options))
         .violations.map(({id, help, nodes}) =>
             `${id}: ${help}: ${nodes.map((node) => node.target.join(' ')).join(', ')}`)""",
-                          {"resultTypes": ["violations"]})
+                          {"resultTypes": ["violations"]} | options)
     return "\n".join(found)
 
 
@@ -226,9 +209,9 @@ def record(page, name):
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("name", PAGES)
-def test_page_is_accessible(browsers, ids, name, language):
+def test_page_is_accessible(kept_tab, ids, name, language):
     person, path = PAGES[name]
-    page = browsers(person, language).new_page()
+    page = kept_tab(person and f"{person}@demo.example", demo.PASSWORD, LANGUAGES[language])
     page.goto(path.format(**ids))
     wait_until_loaded(page)
     assert page.evaluate("document.documentElement.lang") == language
@@ -238,17 +221,16 @@ def test_page_is_accessible(browsers, ids, name, language):
     page.evaluate(AXE)
     assert violations(page) == ""
     page.emulate_media(color_scheme="dark")
-    assert violations(page) == ""
+    assert violations(page, runOnly=COLOUR_RULES) == ""
     for width in 768, 360:
         page.set_viewport_size({"width": width, "height": 740})
         assert page.evaluate("document.documentElement.scrollWidth") <= width
-    page.close()
 
 
 def test_first_page_is_small_and_fast(chromium, node, ids, figure):
     seconds, sizes = [], []
     for _ in range(3):
-        context = open_context(chromium, node.http)
+        context = open_context(chromium, node.http, saves_data=False)
         page = context.new_page()
         began = time.monotonic()
         page.goto("/", wait_until="commit")

@@ -159,7 +159,7 @@ def wait_for_earlier_requests(page):
 
 
 def test_a_visitor_loads_no_page_of_members_staff_or_the_owner(browse, ids):
-    page, scripts = browse(), []
+    page, scripts = browse(saves_data=False), []
     page.on("request", lambda request: scripts.append(request.url))
     page.clock.install()
     open_without_scripts(page, "/pages/about")()
@@ -173,7 +173,7 @@ def test_a_visitor_loads_no_page_of_members_staff_or_the_owner(browse, ids):
 
 
 def test_pages_load_in_the_background_one_after_another(browse, ids):
-    page, scripts, held = browse(), [], []
+    page, scripts, held = browse(saves_data=False), [], []
     page.on("request", lambda request: scripts.append(request.url))
     page.clock.install()
     open_without_scripts(page, "/pages/about")()
@@ -184,3 +184,13 @@ def test_pages_load_in_the_background_one_after_another(browse, ids):
     assert [url for url in scripts if re.search("/assets/(person|sign_up)-", url)] == []
     with page.expect_response("**/assets/sign_up-*.js"):
         held[0].continue_()
+
+
+def test_a_browser_that_saves_data_loads_no_page_in_the_background(browse, ids):
+    page, scripts = browse(saves_data=True), []
+    page.on("request", lambda request: scripts.append(request.url))
+    page.clock.install()
+    open_without_scripts(page, "/pages/about")()
+    page.clock.fast_forward(6000)
+    wait_for_earlier_requests(page)
+    assert [url for url in scripts if "/assets/listing-" in url] == []

@@ -23,7 +23,7 @@ const access_token_rules rules{.issuer = "https://resalehub.local",
                                .key_rotation_s = 86'400,
                                .clock_skew_s = 30};
 
-secret_key key_of(std::uint8_t filling) {
+secret_key signing_key_of(std::uint8_t filling) {
   secret_key out;
   out.fill(filling);
   return out;
@@ -71,7 +71,7 @@ std::string changed(std::string text, const std::string& from, const std::string
 }  // namespace
 
 TEST_CASE("forty forged tokens are refused") {
-  const auto seed = key_of(1);
+  const auto seed = signing_key_of(1);
   const access_token_signer tokens{seed, rules};
   const auto good = tokens.issue(somebody());
   const auto [header, payload, signature] = parts_of(good);
@@ -117,8 +117,8 @@ TEST_CASE("forty forged tokens are refused") {
       with_header(changed(plain_header, "{", R"({"jwk":{"kty":"OKP"},)")),
       with_header(changed(plain_header, "{", R"({"crit":["exp"],)")),
       with_header(changed(plain_header, "at+jwt", "rt+jwt")),
-      signed_by(key_of(2), plain_header, plain),  // another key under our id
-      good + "=",                                 // padding
+      signed_by(signing_key_of(2), plain_header, plain),  // another key under our id
+      good + "=",                                         // padding
       header + "=." + payload + "." + signature,
       header + ". " + payload + "." + signature,  // white space
       header + "." + payload + "." + signature + "\n",
@@ -138,8 +138,8 @@ TEST_CASE("forty forged tokens are refused") {
       with_payload(changed(plain, "{", R"({"role":"admin",)")),
       with_payload(changed(plain, "\"gen\":2", "\"gen\":3")),  // jti is of another generation
       with_payload(plain + " "),
-      issue_refresh_token(key_of(1), somebody()),  // other kinds of token
-      issue_ticket(key_of(1), somebody(), 1, now + milliseconds{30'000}),
+      issue_refresh_token(signing_key_of(1), somebody()),  // other kinds of token
+      issue_ticket(signing_key_of(1), somebody(), 1, now + milliseconds{30'000}),
   };
   REQUIRE(forged.size() >= 40);
   for (const auto& token : forged) {
@@ -151,7 +151,7 @@ TEST_CASE("forty forged tokens are refused") {
 }
 
 TEST_CASE("a token with any changed character is refused") {
-  const access_token_signer tokens{key_of(1), rules};
+  const access_token_signer tokens{signing_key_of(1), rules};
   const auto good = tokens.issue(somebody());
   for (std::size_t i = 0; i < good.size(); ++i) {
     auto bad = good;
@@ -163,7 +163,7 @@ TEST_CASE("a token with any changed character is refused") {
 }
 
 TEST_CASE("a token expires after its lifetime plus the clock skew") {
-  const access_token_signer tokens{key_of(1), rules};
+  const access_token_signer tokens{signing_key_of(1), rules};
   const auto token = tokens.issue(somebody());
   const auto late = tokens.verify(token, now + milliseconds{930'000});
   REQUIRE_FALSE(late.ok());
@@ -174,9 +174,9 @@ TEST_CASE("a token expires after its lifetime plus the clock skew") {
 }
 
 TEST_CASE("equal claims give equal tokens, and decode to the same claims") {
-  const access_token_signer tokens{key_of(1), rules};
+  const access_token_signer tokens{signing_key_of(1), rules};
   const auto token = tokens.issue(somebody());
-  CHECK(token == access_token_signer{key_of(1), rules}.issue(somebody()));
+  CHECK(token == access_token_signer{signing_key_of(1), rules}.issue(somebody()));
   const auto read = tokens.verify(token, now);
   REQUIRE(read.ok());
   CHECK(read->user == somebody().user);
@@ -186,7 +186,7 @@ TEST_CASE("equal claims give equal tokens, and decode to the same claims") {
 }
 
 TEST_CASE("signing keys rotate with overlap, and an old key signs nothing new") {
-  const access_token_signer tokens{key_of(1), rules};
+  const access_token_signer tokens{signing_key_of(1), rules};
   const auto period_ms = 1000 * rules.key_rotation_s;
   const instant turn{(now.unix_ms / period_ms + 1) * period_ms};
   auto claims = somebody();
@@ -204,7 +204,7 @@ TEST_CASE("signing keys rotate with overlap, and an old key signs nothing new") 
   CHECK(is_published(last, turn + milliseconds{928'000}));
   CHECK_FALSE(is_published(last, turn + milliseconds{930'000}));
   const auto signed_with_old_key = [](const std::string& header_of, const std::string& claims_of) {
-    return signed_by(key_of(1), *from_base64url(parts_of(header_of).header),
+    return signed_by(signing_key_of(1), *from_base64url(parts_of(header_of).header),
                      *from_base64url(parts_of(claims_of).payload));
   };
   REQUIRE(signed_with_old_key(last, last) == last);
@@ -220,32 +220,32 @@ TEST_CASE("base64url accepts only one encoding per value") {
 }
 
 TEST_CASE("a refresh token that is truncated, altered or of another key is refused") {
-  const auto token = issue_refresh_token(key_of(3), somebody());
-  CHECK_FALSE(read_refresh_token(key_of(4), token));
-  CHECK_FALSE(read_refresh_token(key_of(3), token.substr(0, token.size() - 4)));
-  CHECK_FALSE(read_refresh_token(key_of(3), "rt_"));
-  CHECK_FALSE(read_refresh_token(key_of(3), ""));
-  const auto read = read_refresh_token(key_of(3), token);
+  const auto token = issue_refresh_token(signing_key_of(3), somebody());
+  CHECK_FALSE(read_refresh_token(signing_key_of(4), token));
+  CHECK_FALSE(read_refresh_token(signing_key_of(3), token.substr(0, token.size() - 4)));
+  CHECK_FALSE(read_refresh_token(signing_key_of(3), "rt_"));
+  CHECK_FALSE(read_refresh_token(signing_key_of(3), ""));
+  const auto read = read_refresh_token(signing_key_of(3), token);
   REQUIRE(read);
   CHECK(*read == somebody());
 }
 
 TEST_CASE("a ticket contains its user, expiry and id") {
   const auto until = now + milliseconds{30'000};
-  const auto ticket = issue_ticket(key_of(5), somebody(), 1, until);
-  CHECK_FALSE(read_ticket(key_of(6), ticket, now).ok());
-  CHECK_FALSE(read_ticket(key_of(5), ticket, until).ok());
-  const auto read = read_ticket(key_of(5), ticket, now);
+  const auto ticket = issue_ticket(signing_key_of(5), somebody(), 1, until);
+  CHECK_FALSE(read_ticket(signing_key_of(6), ticket, now).ok());
+  CHECK_FALSE(read_ticket(signing_key_of(5), ticket, until).ok());
+  const auto read = read_ticket(signing_key_of(5), ticket, now);
   REQUIRE(read.ok());
   CHECK(read->claims.user == somebody().user);
   CHECK(read->claims.expires_at == somebody().expires_at);
-  CHECK(read->use == read_ticket(key_of(5), ticket, now)->use);
-  const auto another = issue_ticket(key_of(5), somebody(), 2, until);
-  CHECK(read->use != read_ticket(key_of(5), another, now)->use);
+  CHECK(read->use == read_ticket(signing_key_of(5), ticket, now)->use);
+  const auto another = issue_ticket(signing_key_of(5), somebody(), 2, until);
+  CHECK(read->use != read_ticket(signing_key_of(5), another, now)->use);
 }
 
 TEST_CASE("the session cache is bounded and drops expired and ended sessions") {
-  session_cache cache{key_of(7), 100};
+  session_cache cache{signing_key_of(7), 100};
   auto claims = somebody();
   claims.expires_at = now + milliseconds{1000};
   cache.insert("a", {claims, 0});

@@ -80,3 +80,13 @@ TEST_CASE("a hash that is malformed, unknown or too costly is refused with the c
   CHECK(normalize_password_hash(argon2("m=262144,t=4,p=64"), {}).ok());
   CHECK(normalize_password_hash("$2b$14" + sample_bcrypt_tail, {}).ok());
 }
+
+TEST_CASE("a hash costs more than ours if it takes more memory or more time") {
+  const auto is_costly = [](const std::string& hash) { return costs_more_than(hash, 65536, 2); };
+  CHECK(!is_costly("$argon2id$v=19$m=65536,t=2,p=1$salt$digest"));
+  CHECK(!is_costly("$argon2i$v=19$m=4096,t=3,p=4$salt$digest"));
+  CHECK(is_costly("$argon2id$v=19$m=65537,t=1,p=1$salt$digest"));
+  CHECK(is_costly("$argon2id$v=19$m=65536,t=3,p=1$salt$digest"));
+  CHECK(!is_costly("$2b$10" + sample_bcrypt_tail));
+  CHECK(is_costly("$2b$11" + sample_bcrypt_tail));
+}

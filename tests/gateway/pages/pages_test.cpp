@@ -163,6 +163,50 @@ TEST_CASE("the link to the next page of a list does not expire") {
   CHECK(!contains(second.text, R"(rel="next")"));
 }
 
+TEST_CASE("a small sitemap is always current, and a large one is kept for a while") {
+  gateway_fixture api;
+  const std::string path = "/sitemaps/listings-0-281474976710656.xml";
+  const auto anna = api.sign_up("anna");
+  const auto is_listed_at_once = [&] {
+    REQUIRE(api.call("GET", path, as_browser).status == 200);
+    const std::string id = api.sell(anna, 4500, 1)["id"];
+    return contains(api.call("GET", path + "?" + id, as_browser).text, id);
+  };
+  CHECK(is_listed_at_once());
+  for (int i = 1; i < 100; ++i) api.sell(anna, 4500, 1);
+  CHECK(!is_listed_at_once());
+
+  auto again = as_browser;
+  again.fields["if-none-match"] = api.call("GET", path, as_browser).fields.at("ETag");
+  CHECK(api.call("GET", path, again).status == 304);
+  api.clock.at = api.clock.at + std::chrono::seconds{6};
+  CHECK(api.call("GET", path, again).status == 200);
+  const auto other = api.call("GET", path, {.fields = {{"host", "other.test"}}}).text;
+  CHECK(contains(other, "http://other.test/listings/"));
+  CHECK(!contains(api.call("GET", path, as_browser).text, "other.test"));
+}
+
+TEST_CASE("the safeguards limit how often a client gets the feed, and which sitemaps exist") {
+  gateway_fixture api;
+  api.sell(api.sign_up("anna"), 4500, 1);
+  const auto count_feeds = [&] {
+    int count = 0;
+    while (count < 70 && api.call("GET", "/feeds/google.xml").status == 200) ++count;
+    return count;
+  };
+  CHECK(count_feeds() == 70);
+  CHECK(api.call("GET", "/sitemaps/listings-1-2.xml").status == 200);
+
+  auto document = market::default_settings();
+  document.safeguards = market::safeguard_settings{.on = true};
+  api.settings.install(document, 1);
+  CHECK(count_feeds() == 60);
+  CHECK(api.call("GET", "/feeds/google.xml").code() == "rate_limited");
+  CHECK(api.call("GET", "/feeds/google.xml", {.address = "192.0.2.2"}).status == 200);
+  CHECK(api.call("GET", "/sitemaps/listings-1-2.xml").status == 404);
+  CHECK(api.call("GET", "/sitemaps/listings-0-281474976710656.xml").status == 200);
+}
+
 TEST_CASE("long responses are compressed for clients that accept gzip") {
   gateway_fixture api;
   const auto plain = api.call("GET", "/v1/openapi.json");

@@ -3,7 +3,7 @@
 import types
 
 import pytest
-from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.asymmetric import ec, ed25519
 from harness.client import fresh_key
 from harness.codes import receive_code, wrong
 from harness.node import Node, free_port, run_program
@@ -128,7 +128,8 @@ def test_a_token_may_be_signed_with_an_elliptic_curve(shop_with, monkeypatch, al
     keys = shop.provider.serve_keys()
     monkeypatch.setattr(shop.provider, "serve_keys", lambda *_: keys)
     key = KEYS[algorithm]
-    monkeypatch.setitem(KEYS, algorithm, key.generate() if algorithm == "EdDSA" else
+    monkeypatch.setitem(KEYS, algorithm,
+                        ed25519.Ed25519PrivateKey.generate() if algorithm == "EdDSA" else
                         ec.generate_private_key(key.curve))
     shop.sign_in().expect_problem(502, "provider_error")
 

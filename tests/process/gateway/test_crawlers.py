@@ -157,6 +157,17 @@ def test_the_feed_has_every_public_listing_once(market, on_sale, queries):
     assert sorted(item.findtext("g:id", namespaces=FEED) for item in items) == sorted(on_sale)
 
 
+def test_simultaneous_requests_get_the_same_feed_and_can_revalidate_it(market, on_sale):
+    def fetch(fields):
+        return Client(market.http).exchange("GET", "/feeds/google.xml", None, fields)
+
+    with ThreadPoolExecutor(4) as threads:
+        plain, *others = threads.map(fetch, [{}] + [{"Accept-Encoding": "gzip"}] * 3)
+    assert plain.body.count(b"<item>") == len(on_sale)
+    assert {gzip.decompress(one.body) for one in others} == {plain.body}
+    assert fetch({"If-None-Match": plain.field("ETag") or '"none"'}).status == 304
+
+
 @pytest.mark.parametrize("query", ["part=3&parts=2", "parts=0", "after=nope"])
 def test_the_feed_refuses_a_wrong_parameter(market, query):
     assert Client(market.http).exchange("GET", f"/feeds/google.xml?{query}", None, {}).status == 400

@@ -86,7 +86,7 @@ def test_every_reference_is_resolved(document, content):
     found = set(references(content))
     assert found
     for one in found:
-        document.resolver.resolve(one)
+        document.resolved({"$ref": one})
     unused = {f"#/components/schemas/{name}" for name in content["components"]["schemas"]} - found
     assert not unused
 

@@ -13,6 +13,7 @@ from harness.waiting import TIMEOUT_FACTOR, wait_until
 # Functions that are called with every (address, method, path, response). document.py adds one that
 # checks responses against the OpenAPI document.
 observers = []
+admin_addresses = set()  # node.py and cluster.py add those of their nodes
 
 
 def fresh_key():
@@ -113,7 +114,21 @@ class Client:
             observe(self.address, method, path, response)
         return response
 
+    def is_temporary(self, problem):
+        """A request is repeated if a leader had not committed it when it stepped down, as leaders
+        do while a new cluster spreads them. A partition without a leader still gives 503."""
+        return problem.get("detail") == "the leadership of this partition moved"
+
     def exchange(self, method, path, body, fields):
+        def attempt():
+            response = self.exchange_once(method, path, body, fields)
+            has_problem = response.status == 503 and response.body
+            return None if has_problem and self.is_temporary(response.json) else [response]
+
+        # The first attempt is outside the time limit: it may wait long for a paused node.
+        return (attempt() or wait_until(attempt, f"{method} {path} finds a leader", pause=0.1))[0]
+
+    def exchange_once(self, method, path, body, fields):
         self.close_dead_connection()
         try:
             self.connection.request(method, path, body, fields)
@@ -170,10 +185,5 @@ class Client:
 class RetryingClient(Client):
     """Repeats a request, with the same key, while its partition changes leader."""
 
-    def exchange(self, method, path, body, fields):
-        def attempt():
-            response = Client.exchange(self, method, path, body, fields)
-            has_moved = response.status == 503 and response.json["code"] == "shard_unavailable"
-            return None if has_moved else [response]
-
-        return wait_until(attempt, f"{method} {path} finds a leader", pause=0.1)[0]
+    def is_temporary(self, problem):
+        return problem["code"] == "shard_unavailable"

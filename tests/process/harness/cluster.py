@@ -16,7 +16,7 @@ import subprocess
 import tempfile
 
 from harness import books
-from harness.document import admin_addresses
+from harness.client import admin_addresses
 from harness.node import TEST_OPTIONS, Node, binary, clean_environment
 from harness.connections import HttpConnection
 from harness.story import Market
@@ -85,16 +85,22 @@ class Member:
 
     def is_running(self):
         """Returns whether any thread of the process exists. After the main thread has ended, the
-        others may still hold ports and files."""
-        states = self.thread_states()
-        return bool(states) and states != ["Z"]
+        others may still hold ports and files. A list of threads can miss some while others end."""
+        try:
+            status = pathlib.Path(f"/proc/{self.pid}/status").read_text()
+        except (FileNotFoundError, ProcessLookupError):
+            return False
+        return "\nState:\tZ" not in status or "\nThreads:\t1\n" not in status
 
     def thread_states(self):
         """Returns the state of each thread, a letter as in /proc/PID/stat."""
         states = []
-        for stat in pathlib.Path(f"/proc/{self.pid}/task").glob("*/stat"):
-            with contextlib.suppress(FileNotFoundError, ProcessLookupError):
-                states.append(stat.read_text().rsplit(")", 1)[1].split()[0])
+        has_ended = contextlib.suppress(FileNotFoundError, ProcessLookupError)
+        with has_ended:  # the process, or below one of its threads, at any moment
+            for thread in os.listdir(f"/proc/{self.pid}/task"):
+                with has_ended:
+                    stat = pathlib.Path(f"/proc/{self.pid}/task/{thread}/stat").read_text()
+                    states.append(stat.rsplit(")", 1)[1].split()[0])
         return states
 
     def ready(self):

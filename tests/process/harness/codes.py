@@ -1,8 +1,12 @@
-"""Steps with one-time codes, which are read from the sandbox's outbox."""
+"""Steps with one-time codes, which are read from the sandbox's outbox or come from an app."""
 
+import base64
+import hmac
 import random
+import time
 from urllib.parse import quote
 
+from harness.story import PASSWORD
 from harness.waiting import wait_until
 
 
@@ -44,3 +48,26 @@ def confirm(person, purpose, **body):
 
 def wrong(entry):
     return entry | {"code": f"{(int(entry['code']) + 1) % 10**6:06}"}
+
+
+def app_code(key, now=None):
+    """Returns what an authenticator app shows (RFC 6238)."""
+    counter = int((now or time.time()) // 30).to_bytes(8, "big")
+    mac = hmac.digest(base64.b32decode(key.replace(" ", "")), counter, "sha1")
+    offset = mac[-1] & 15
+    return f"{int.from_bytes(mac[offset:offset + 4], 'big') % 2**31 % 10**6:06}"
+
+
+def add_app(person, now=None):
+    """Returns the key and the recovery codes. The session has then proved its second factor."""
+    offer = person.api.post("/v1/me/authenticator-key").expect(200)
+    body = {"token": offer["token"], "code": app_code(offer["key"], now)}
+    return offer["key"], person.api.post("/v1/me/authenticator", body).expect(201)["recovery_codes"]
+
+
+def with_password(person, password=PASSWORD):
+    """Returns a client with a new session, which only the password has opened."""
+    client = person.market.visitor()
+    login = {"email": person.email, "password": password}
+    client.token = client.post("/v1/auth/login", login).expect(200)["access_token"]
+    return client

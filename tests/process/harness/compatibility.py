@@ -57,6 +57,7 @@ class SchemaComparison:
 
     def __init__(self, old_document, new_document):
         self.old_document, self.new_document = old_document, new_document
+        self.unchanged = set()  # pairs of references that were compared and are compatible
 
     @classmethod
     def by_type(cls, document, schema):
@@ -78,6 +79,15 @@ class SchemaComparison:
     def changes(self, old_schema, new_schema, place, is_request, parents=()):
         if any(old_schema is one for one in parents):  # a recursive type
             return
+        pair = old_schema.get("$ref"), new_schema.get("$ref"), is_request
+        if pair in self.unchanged:
+            return
+        found = list(self.compare(old_schema, new_schema, place, is_request, parents))
+        if not found and None not in pair:
+            self.unchanged.add(pair)
+        yield from found
+
+    def compare(self, old_schema, new_schema, place, is_request, parents):
         old = self.by_type(self.old_document, old_schema)
         new = self.by_type(self.new_document, new_schema)
         if is_request and "any" not in new:

@@ -1,22 +1,21 @@
 """The OpenAPI documents of the two listeners (GET /v1/openapi.json): lists their operations and
 checks responses against them."""
 
+import json
 import re
 
-import jsonschema
+import jsonschema_rs
 
 from harness import client
+from harness.client import admin_addresses
 
 METHODS = ("get", "put", "post", "delete", "patch")
 PROBLEM = "application/problem+json"
+DOCUMENT_URI = "urn:resalehub:openapi"
 
-formats = jsonschema.FormatChecker(formats=())
 
-
-@formats.checks("date-time")
 def is_instant(text):
-    return not isinstance(text, str) or bool(
-        re.fullmatch(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z", text))
+    return bool(re.fullmatch(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z", text))
 
 
 class Operation:
@@ -78,7 +77,8 @@ class Document:
     def __init__(self, content):
         self.content = content
         self.is_admin = "admin" in content["info"]["title"]
-        self.resolver = jsonschema.RefResolver.from_schema(content)
+        self.registry = jsonschema_rs.Registry(
+            [(DOCUMENT_URI, {"components": content["components"]})])
         self.validators = {}
         self.operations = [Operation(self, pattern, method, row)
                            for pattern, rows in content["paths"].items()
@@ -88,7 +88,8 @@ class Document:
 
     def resolved(self, schema):
         while "$ref" in schema:
-            _, schema = self.resolver.resolve(schema["$ref"])
+            name = schema["$ref"].removeprefix("#/components/schemas/")
+            schema = self.content["components"]["schemas"][name]
         return schema
 
     def operation(self, method, path):
@@ -101,8 +102,10 @@ class Document:
 
     def validator(self, where, schema):
         if where not in self.validators:
-            self.validators[where] = jsonschema.Draft202012Validator(
-                schema, resolver=self.resolver, format_checker=formats)
+            linked = json.dumps(schema).replace('"$ref": "#', f'"$ref": "{DOCUMENT_URI}#')
+            self.validators[where] = jsonschema_rs.Draft202012Validator(
+                json.loads(linked), registry=self.registry, offline=True, validate_formats=True,
+                formats={"date-time": is_instant})
         return self.validators[where]
 
     def check_problem(self, response):
@@ -131,9 +134,9 @@ class Document:
             where = (one.pattern, one.method, response.status)
             try:
                 self.validator(where, listed["content"][media]["schema"]).validate(response.json)
-            except jsonschema.ValidationError as wrong:
+            except jsonschema_rs.ValidationError as wrong:
                 raise AssertionError(f"{response} does not conform: {wrong.message} at "
-                                     f"{list(wrong.absolute_path)}") from None
+                                     f"{wrong.instance_path}") from None
         if media == PROBLEM:
             code = response.json["code"]
             assert code in listed["description"].split(", "), f"{one} does not list {code}"
@@ -141,7 +144,6 @@ class Document:
 
 # -- checks of all responses -----------------------------------------------------------------------
 
-admin_addresses = set()  # harness/node.py and harness/cluster.py add those of their nodes
 known = {}  # by whether it is that of the admin listener: all nodes of a test run have the same
 
 

@@ -13,7 +13,7 @@ import urllib.error
 import urllib.request
 
 from harness import books
-from harness.document import admin_addresses
+from harness.client import admin_addresses
 from harness.waiting import TIMEOUT_FACTOR, wait_until
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]

@@ -3,9 +3,8 @@
 import re
 
 from harness import books
-from harness.client import Client
+from harness.client import Client, admin_addresses
 from harness.cluster import fetch
-from harness.document import admin_addresses
 from harness.node import SECRETS, free_port, run_program
 from harness.waiting import wait_until
 

@@ -36,10 +36,10 @@ class Market:
 
     def visitor(self):
         """Returns a client without an account."""
-        return Client(self.http)
+        return self.client_class(self.http)
 
     def operator(self):
-        return Client(self.admin)
+        return self.client_class(self.admin)
 
     def person(self, name="Ada"):
         """Signs up a new user."""

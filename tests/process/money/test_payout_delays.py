@@ -83,6 +83,11 @@ def test_the_sold_mail_of_a_default_market_names_the_return_period(start_node):
     assert balance(seller) == (9000, 0, 0)
 
 
+def test_the_terms_name_a_further_hold(start_market):
+    seller = start_market({"orders.hold_ms": 86_400_000}).seller()
+    assert seller.api.get(TERMS).expect(200)["hold_ms"] == 86_400_000
+
+
 def test_a_sellers_first_sales_are_held_longer(start_market):
     market = start_market({"payouts.first_sales": 1, "payouts.first_sales_hold_ms": 86_400_000})
     seller, buyer = market.seller(), market.person()

@@ -269,3 +269,12 @@ def test_a_wrong_bucket_is_named_at_once(node):
     error = backups.run("create", "--admin", node.admin, status=1)
     assert "NoSuchBucket" in error and "backups-typo" in error
     bucket.close()
+
+
+def test_a_restore_is_known_and_confirmed_as_soon_as_the_node_is_ready(backups, start_node):
+    backups.create(start_node(OPTIONS))
+    with backups.restore() as restored:
+        assert Client(restored.admin).get("/admin/restore").expect(200)["money_paused"]
+    with backups.restore() as restored:
+        confirmed = Client(restored.admin).post("/admin/restore/confirm", {}).expect(200)
+        assert not confirmed["money_paused"]

@@ -7,8 +7,7 @@ import subprocess
 import sys
 
 import pytest
-from harness.client import Client
-from harness.document import admin_addresses
+from harness.client import Client, admin_addresses
 from harness.journal import check_journal
 from harness.market import change_market, setup_link
 from harness.node import ROOT, Node, binary, clean_environment, free_port
@@ -56,6 +55,7 @@ def test_the_demo_has_an_owner_fields_a_front_page_and_a_buyers_fee(new_node):
     visitor.post("/v1/market/owner", {"token": token}).expect(410)
 
     settings = visitor.get("/v1/market").expect(200)
+    assert settings["safeguards"]["on"] and not settings["safeguards"]["staff_second_factor"]
     banner = visitor.get(f"/v1/market/pictures/{settings['front_page'][0]['picture']}")
     assert banner.field("Content-Type") == "image/png"
     assert visitor.get("/v1/market/pages/about").expect(200)["title"]["en"] == "About us"

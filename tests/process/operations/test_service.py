@@ -1,8 +1,10 @@
 """What a service manager and an operator expect: checks, exit statuses, signals and warnings."""
 
+import http.client
 import json
 import signal
 import socket
+import ssl
 
 from harness.client import Client
 from harness.fake_stripe import API_KEY
@@ -52,6 +54,25 @@ def test_an_older_market_starts_with_the_settings_that_a_new_one_refuses(start_n
     node.log.unlink()
     assert "no_card_form" in node.restart().log_text()
     assert "warning  example_sender" in run_with_options(node, "doctor")[1]
+
+
+def test_production_warns_of_plain_addresses_and_demands_tls_of_browsers(start_node, tmp_path):
+    files = issue_certificate(tmp_path, 30)
+    node = start_node({
+        "stage": "production", "allow_unsafe": "sandbox_payments,sandbox_mail,admin_without_token",
+        "http.certificate": files["links.certificate"], "http.key": files["links.key"],
+        "stripe.url": "http://stripe.example", "cluster.partitions": 1})  # unused by the sandbox
+    context = ssl.create_default_context(cafile=files["links.authority"])
+    context.check_hostname = False
+    connection = http.client.HTTPSConnection(node.http, context=context, timeout=30)
+    connection.request("GET", "/v1/nothing")
+    assert connection.getresponse().getheader("Strict-Transport-Security") == "max-age=31536000"
+    connection.close()
+
+    status, printed = run_with_options(node, "doctor")
+    assert status == 0, printed
+    for warning in ("no_site_url", "plain_urls: stripe.url"):
+        assert warning in node.log_text() and f"warning  {warning}" in printed
 
 
 def test_a_start_that_may_succeed_later_ends_with_status_1(start_node):

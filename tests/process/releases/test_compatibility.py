@@ -37,8 +37,15 @@ def upgraded_node(release, stopped_node):
     return stopped_node.start()
 
 
-def assert_no(changes):
-    found = list(changes)
+# Version 0.1.0 showed the order of a review to everybody. Since 0.2.0, only its two people see it.
+HIDDEN_SINCE_0_2 = re.compile(
+    r"\S+ \S*/reviews\S*( as (?!buyer|seller)\w+)?: .*\.order_id "
+    r"(changed from \S+ to|can now be) null")
+
+
+def assert_no(changes, release=None):
+    is_first = release is not None and release.market["data_format"] == 5
+    found = [one for one in changes if not (is_first and HIDDEN_SINCE_0_2.fullmatch(one))]
     if found:
         pytest.fail("\n".join([f"{len(found)} incompatible changes:", *found[:40]]), pytrace=False)
 
@@ -165,7 +172,7 @@ def continue_market(stored, node):
 
 
 def check_market(release, node):
-    assert_no(lost_data(release, node))
+    assert_no(lost_data(release, node), release)
     books.verify(node.admin)
     continue_market(release.market, node)
     releases.output_of("verify", "--admin", node.admin)
@@ -246,7 +253,7 @@ def test_the_backup_is_restored(release, stopped_node, tmp_path):
 @pytest.mark.parametrize("listener", ["public", "admin"])
 def test_the_routes_are_compatible(release, node, listener):
     assert_no(compatibility.api_changes(release.interface["documents"][listener],
-                                        releases.read_documents(node)[listener]))
+                                        releases.read_documents(node)[listener]), release)
 
 
 def test_new_fields_of_bodies_do_not_change_fingerprints(node):

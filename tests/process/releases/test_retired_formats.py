@@ -133,6 +133,18 @@ def test_a_stored_market_passes_the_gates_at_its_start_and_says_so(release, make
     assert_gates_were_passed_once(node, newest)
 
 
+@pytest.mark.parametrize("listener", ["http", "admin"])
+def test_a_start_that_cannot_listen_keeps_the_format(release, make_node, listener):
+    node = make_node()
+    release.extract("data", node.directory)
+    identity = identity_of(node)
+    host, port = getattr(node, listener).split(":")
+    with socket.create_server((host, int(port))):
+        assert node.launch().wait() != 0
+    assert f"port {port} ({listener}.port), so the data was not upgraded" in node.log_text()
+    assert identity_of(node) == identity
+
+
 def test_a_stopped_cluster_starts_and_opens_its_gate(release, stopped_cluster):
     for node in stopped_cluster:
         node.launch()

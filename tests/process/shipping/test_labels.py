@@ -26,6 +26,17 @@ def wait_for_books(market, **expected):
     wait_for(read, (True, expected))
 
 
+def test_the_sold_mail_says_when_the_seller_gets_the_postage(market):
+    seller = market.seller()
+    parcel = Parcel(seller, market.person())
+    [text] = wait_until(lambda: [one["text"] for one in seller.api.get_all("/v1/notifications")
+                                 if one["type"] == "order.placed"], "the seller is notified")
+    assert ("You get €40.50. If you send the parcel without a label from Resale Hub, you also get "
+            "the postage of €4.90.") in text
+    shipped = seller.api.post(f"{parcel.path}/ship", {"carrier": "DHL"}).expect(200)
+    assert shipped["earning"]["amount"] == 4050 + 490
+
+
 def test_the_books_follow_a_parcel_there_and_back(start_node):
     """The item costs 45.00 and the postage 4.90, of which the carrier takes 4.00."""
     node = start_node(OPTIONS)

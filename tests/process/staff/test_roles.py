@@ -19,10 +19,11 @@ ROLES = [
     (r"GET (lists/(orders|payouts|coupons)|users/{id}/balance)", "support"),
     (r"GET exports/\w+|(POST|DELETE) coupons\b.*", "administrator"),
     (r"\w+ (audit-log|books|legal|market|missed-searches|places)\b.*", "administrator"),
-    (r"GET overview/progress", "staff"),
+    (r"GET (overview/progress|proof)", "staff"),
     (r"GET overview(/attention)?", "administrator"),
     (r"GET users/{id}/statement(\.csv)?", "support"),
     (r"\w+ (invoices|journal|users/{id}/invoices)\b.*", "administrator"),
+    (r"POST users/{id}/reset-second-factor", "administrator"),
     (r"GET tax-report\b.*", "administrator"),
     (r"PUT users/{id}/roles|POST payments/{id}/dismiss-warning", "administrator"),
 ]

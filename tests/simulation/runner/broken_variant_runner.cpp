@@ -105,6 +105,8 @@ std::vector<std::string> workloads_for(bug which) {
     case bundle_partly_reserved: return {"bundles"};
     case invoice_issued_twice: return {"invoices"};
     case label_bought_twice: return {"labels"};
+    case labels_on_credit:
+    case return_labels_on_credit: return {"tricks"};
     case version_unchecked: return {"carts"};
     case erased_entity_stays_loaded: return {"erasures"};
     case fee_posted_twice:

@@ -39,6 +39,7 @@ std::unique_ptr<workload> make_money_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_history_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_fee_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_label_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_trick_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_erasure_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_evidence_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_feed_workload(simulated_cluster& cluster);
@@ -57,7 +58,7 @@ struct workload_row {
   std::unique_ptr<workload> (*make)(simulated_cluster& cluster);
 };
 /// No seed draws the first rows: `--splits` and `--resizing` add some, `--workloads` the others.
-inline constexpr std::size_t undrawn_workloads = 16;
+inline constexpr std::size_t undrawn_workloads = 17;
 inline constexpr std::array workload_rows{
     workload_row{"splits", make_split_workload},
     workload_row{"resizing", make_resizing_workload},
@@ -67,6 +68,7 @@ inline constexpr std::array workload_rows{
     workload_row{"search_aids", make_search_aids_workload},
     workload_row{"bundles", make_bundle_workload},
     workload_row{"labels", make_label_workload},
+    workload_row{"tricks", make_trick_workload},
     workload_row{"evidence", make_evidence_workload},
     workload_row{"notices", make_notice_workload},
     workload_row{"stragglers", make_straggler_workload},

@@ -24,6 +24,7 @@ import { CodeForm } from '../ui/forms/code_form';
 import { Field, Form } from '../ui/forms/form';
 import { notify } from '../ui/notices';
 import { BackLink, Load, Page } from '../ui/page';
+import { AddApp, type Offer, requestOffer } from './second_factor';
 import { Verified } from './verified';
 
 type Settings = components['schemas']['sign_in_settings_view'];
@@ -43,6 +44,7 @@ export default function Security() {
             <Email />
             <Phone {...settings} />
             <Passkeys {...settings} />
+            <AuthenticatorApp {...settings} />
             <Section title={t.twoSteps} hint={settings.has_two_steps ? t.twoStepsOn : t.twoStepsOff}>
               <ActionButton
                 action={() => change(api.PUT('/v1/me/two-steps', { body: { enabled: !settings.has_two_steps } }))}
@@ -165,6 +167,33 @@ function Passkeys({ passkeys }: Settings) {
         <p>
           {t.passkeysElsewhere} {passkey_origin && <a href={passkey_origin + location.pathname}>{passkey_origin}</a>}
         </p>
+      )}
+    </Section>
+  );
+}
+
+/** Only staff are ever asked for its codes. */
+function AuthenticatorApp({ has_authenticator, recovery_codes_left }: Settings) {
+  const t = useTexts().security.app;
+  const isStaff = useMe()!.roles.length > 0;
+  const [offer, setOffer] = useState<Offer>();
+  const close = () => void reload().then(() => setOffer(undefined));
+  if (!isStaff && !has_authenticator) return null;
+  return (
+    <Section title={t.title} hint={has_authenticator ? t.codesLeft({ count: recovery_codes_left }) : t.hint}>
+      {offer ? (
+        <AddApp offer={offer} onDone={close} onBack={close} />
+      ) : (
+        <div className="buttons">
+          <ActionButton action={() => requestOffer().then(setOffer)}>
+            {has_authenticator ? t.replace : t.add}
+          </ActionButton>
+          {has_authenticator && (
+            <ActionButton kind="plain" action={() => change(api.DELETE('/v1/me/authenticator'))}>
+              {t.remove}
+            </ActionButton>
+          )}
+        </div>
       )}
     </Section>
   );

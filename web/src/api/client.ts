@@ -2,7 +2,7 @@
 import createClient from 'openapi-fetch';
 
 import { currentTexts } from '../texts/language';
-import { proofPrompt } from './prompts';
+import { factorPrompt, proofPrompt } from './prompts';
 import type { paths } from './schema';
 import { fetchWithSession, hasProblem } from './session';
 
@@ -91,8 +91,12 @@ async function send(request: Request): Promise<Response> {
 }
 
 async function sendWithProof(request: Request): Promise<Response> {
-  const response = await send(request.clone());
-  return (await hasProblem(response, 'proof_required')) && (await proofPrompt.ask()) ? send(request) : response;
+  let response = await send(request.clone());
+  if ((await hasProblem(response, 'proof_required')) && (await proofPrompt.ask()))
+    response = await send(request.clone());
+  return (await hasProblem(response, 'second_factor_required')) && (await factorPrompt.ask())
+    ? send(request)
+    : response;
 }
 
 export const api = createClient<paths>({ baseUrl: location.origin, fetch: sendWithProof });

@@ -27,6 +27,8 @@ function makePrompt() {
 
 /** For a request that was refused with `proof_required`. */
 export const proofPrompt = makePrompt();
+/** For one that was refused with `second_factor_required`. */
+export const factorPrompt = makePrompt();
 export const signInPrompt = makePrompt();
 
 let holds = 0;

@@ -1120,6 +1120,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/proof": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_proof"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/restrictions": {
         parameters: {
             query?: never;
@@ -1450,6 +1466,22 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["post_v1_admin_users_id_reinstate"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/users/{id}/reset-second-factor": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_admin_users_id_reset_second_factor"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1882,6 +1914,54 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["post_v1_auth_refresh"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/auth/second-factor/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_auth_second_factor_code"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/auth/second-factor/link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_auth_second_factor_link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/auth/second-factor/passkey": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_auth_second_factor_passkey"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3163,6 +3243,38 @@ export interface paths {
         put: operations["put_v1_me_addresses_id"];
         post?: never;
         delete: operations["delete_v1_me_addresses_id"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/me/authenticator": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_me_authenticator"];
+        delete: operations["delete_v1_me_authenticator"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/me/authenticator-key": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_me_authenticator_key"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -5613,6 +5725,11 @@ export interface components {
             actor_id: string | null;
             detail: string;
         };
+        authenticator_key_view: {
+            key: string;
+            uri: string;
+            token: string;
+        };
         balance_currency_view: {
             pending: components["schemas"]["money"];
             frozen: components["schemas"]["money"];
@@ -5633,6 +5750,7 @@ export interface components {
             balances: components["schemas"]["balance_currency_view"][];
             next_payout_at: string | null;
             version: number;
+            waits_for_debt: boolean;
         };
         billing_add_earlier_months_request: {
             from: string;
@@ -5830,6 +5948,7 @@ export interface components {
         };
         checklist: {
             data: components["schemas"]["checklist_item"][];
+            recommended: string[];
         };
         checklist_item: {
             item: "settings" | "legal_pages" | "mail" | "payments" | "backups" | "labels" | "duties";
@@ -6083,7 +6202,15 @@ export interface components {
             created_at: string;
             available_at: string | null;
         };
+        empty_body: Record<string, never>;
         empty_body_request: Record<string, never>;
+        enrolment_link_body_request: {
+            token: string;
+        };
+        enrolment_link_view: {
+            url: string;
+            expires_at: string;
+        };
         event_source: {
             type: string;
             id: string;
@@ -6106,6 +6233,9 @@ export interface components {
             seq: number;
             entity: components["schemas"]["event_source"];
             data: unknown;
+        };
+        factor_code_body_request: {
+            code: string;
         };
         fee_preview_body_request: {
             fees: components["schemas"]["market_fee_rule_request"][];
@@ -6661,6 +6791,7 @@ export interface components {
             fees: components["schemas"]["market_fee_rule"][];
             delivery: components["schemas"]["market_delivery_table"] | null;
             duties: components["schemas"]["market_legal_duties"] | null;
+            safeguards: components["schemas"]["market_safeguard_settings"] | null;
         };
         market_market_settings_request: {
             name: string;
@@ -6683,6 +6814,7 @@ export interface components {
             fees: components["schemas"]["market_fee_rule_request"][];
             delivery?: components["schemas"]["market_delivery_table_request"] | null;
             duties?: components["schemas"]["market_legal_duties_request"] | null;
+            safeguards?: components["schemas"]["market_safeguard_settings_request"] | null;
         };
         market_notice_duty: {
             on: boolean;
@@ -6804,6 +6936,24 @@ export interface components {
             categories: components["schemas"]["market_category"][];
             delivery: components["schemas"]["market_delivery_table"];
         };
+        market_safeguard_settings: {
+            on: boolean;
+            credit: number;
+            postage_without_fee: number;
+            coupon_budget: number;
+            payout_checks: boolean;
+            bundle_recount: boolean;
+            staff_second_factor: boolean;
+        };
+        market_safeguard_settings_request: {
+            on?: boolean;
+            credit?: number;
+            postage_without_fee?: number;
+            coupon_budget?: number;
+            payout_checks?: boolean;
+            bundle_recount?: boolean;
+            staff_second_factor?: boolean;
+        };
         market_seller_kind_duty: {
             on: boolean;
             withdrawal_days: number;
@@ -6848,6 +6998,7 @@ export interface components {
             has_checkout: boolean;
             delivery: components["schemas"]["market_delivery_table"] | null;
             duties: components["schemas"]["market_legal_duties"];
+            safeguards: components["schemas"]["market_safeguard_settings"];
         };
         messaging_push_keys_request: {
             p256dh: string;
@@ -6942,6 +7093,10 @@ export interface components {
             count: number;
             commission: components["schemas"]["money"];
             amount: components["schemas"]["money"];
+        };
+        new_authenticator_body_request: {
+            token: string;
+            code: string;
         };
         new_passkey_body_request: {
             name: string;
@@ -7122,7 +7277,7 @@ export interface components {
             code: string;
         };
         order_history_entry: {
-            type: "placed" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "dispute_ended" | "return_requested" | "return_rejected" | "return_approved" | "return_shipped" | "return_cancelled" | "returned" | "refund_requested" | "ship_reminded" | "receipt_reminded" | "return_incomplete" | "charged_back" | "chargeback_reversed" | "refunded_by_provider" | "refund_reversed" | "withdrawn";
+            type: "placed" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "dispute_ended" | "return_requested" | "return_rejected" | "return_approved" | "return_shipped" | "return_cancelled" | "returned" | "refund_requested" | "ship_reminded" | "receipt_reminded" | "return_incomplete" | "charged_back" | "chargeback_reversed" | "refunded_by_provider" | "refund_reversed" | "withdrawn" | "return_undelivered";
             by: "anyone" | "owner" | "seller" | "buyer" | "member" | "staff" | "saga" | "system";
             occurred_at: string;
             refund_id: string | null;
@@ -7151,6 +7306,8 @@ export interface components {
             withheld: components["schemas"]["money"];
             postage: components["schemas"]["money"] | null;
             from_balance: components["schemas"]["money"] | null;
+            return_price: components["schemas"]["money"] | null;
+            waiting_refund: components["schemas"]["money"] | null;
         };
         order_line_quantity: {
             line_id: string;
@@ -7233,7 +7390,7 @@ export interface components {
             seller: components["schemas"]["order_counts"];
         };
         order_timer_view: {
-            type: "placed" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "dispute_ended" | "return_requested" | "return_rejected" | "return_approved" | "return_shipped" | "return_cancelled" | "returned" | "refund_requested" | "ship_reminded" | "receipt_reminded" | "return_incomplete" | "charged_back" | "chargeback_reversed" | "refunded_by_provider" | "refund_reversed" | "withdrawn";
+            type: "placed" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "dispute_ended" | "return_requested" | "return_rejected" | "return_approved" | "return_shipped" | "return_cancelled" | "returned" | "refund_requested" | "ship_reminded" | "receipt_reminded" | "return_incomplete" | "charged_back" | "chargeback_reversed" | "refunded_by_provider" | "refund_reversed" | "withdrawn" | "return_undelivered";
             due_at: string;
         };
         order_totals_view: {
@@ -7282,6 +7439,7 @@ export interface components {
             ends_at: string | null;
             left: components["schemas"]["order_line_quantity"][];
             declared: components["schemas"]["order_declared_withdrawal"][];
+            recounts_bundle: boolean;
         };
         overview_category_figures: {
             category: string;
@@ -7343,6 +7501,12 @@ export interface components {
             user_handle: string;
             cookie?: boolean | null;
             guest_token?: string | null;
+        };
+        passkey_proof_body_request: {
+            credential_id: string;
+            client_data: string;
+            authenticator_data: string;
+            signature: string;
         };
         payment_body_request: {
             checkout_id: string;
@@ -7419,6 +7583,7 @@ export interface components {
             needs_verified_email: boolean;
             holds_until_completed: boolean;
             first_sales: components["schemas"]["balance_first_sales_hold"] | null;
+            hold_ms: number;
         };
         payout_view: {
             id: string;
@@ -7549,6 +7714,9 @@ export interface components {
         };
         reauthenticate_body_request: {
             current_password: string;
+        };
+        recovery_codes_view: {
+            recovery_codes: string[];
         };
         reset_password_body_request: {
             otp_id: string;
@@ -7899,6 +8067,9 @@ export interface components {
             has_two_steps: boolean;
             has_provider: boolean;
             passkeys: components["schemas"]["user_passkey_view"][];
+            has_authenticator: boolean;
+            recovery_codes_left: number;
+            needs_enrolment_link: boolean;
         };
         signup_body_request: {
             email: string;
@@ -10858,6 +11029,33 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_proof: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["empty_body"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_admin_restrictions: {
         parameters: {
             query?: {
@@ -11635,6 +11833,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["user_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_users_id_reset_second_factor: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["enrolment_link_view"];
                 };
             };
             400: {
@@ -12588,6 +12821,93 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["session_view"] | components["schemas"]["cookie_session_view"];
                 };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_auth_second_factor_code: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["factor_code_body_request"];
+            };
+        };
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_auth_second_factor_link: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["enrolment_link_body_request"];
+            };
+        };
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_auth_second_factor_passkey: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["passkey_proof_body_request"];
+            };
+        };
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             400: {
                 headers: {
@@ -15918,6 +16238,93 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_me_authenticator: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["new_authenticator_body_request"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["recovery_codes_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    delete_v1_me_authenticator: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_me_authenticator_key: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["authenticator_key_view"];
+                };
             };
             400: {
                 headers: {

@@ -79,21 +79,30 @@ export async function addPasskey(me: Schemas['user_view'], name: string) {
   await bodyOf(api.POST('/v1/me/passkeys', { body }));
 }
 
-export async function signInWithPasskey() {
+async function signWithPasskey() {
   const { challenge, rp_id } = await bodyOf(api.POST('/v1/auth/passkey-challenge', { body: {} }));
   const { fields, response } = await askAuthenticator<AuthenticatorAssertionResponse>(
     navigator.credentials.get({
       publicKey: { challenge: fromBase64Url(challenge), rpId: rp_id, userVerification: 'required' },
     }),
   );
-  const body = {
+  const signed = {
     ...fields,
-    ...sessionChoices(),
     authenticator_data: toBase64Url(response.authenticatorData),
     signature: toBase64Url(response.signature),
-    user_handle: toBase64Url(response.userHandle),
   };
-  const call = api.POST('/v1/auth/login/passkey', { body });
+  return { signed, user_handle: toBase64Url(response.userHandle) };
+}
+
+/** Proves the second factor in the present session. */
+export async function proveWithPasskey() {
+  const call = api.POST('/v1/auth/second-factor/passkey', { body: (await signWithPasskey()).signed });
+  await bodyOf(call).catch(renameProblem('forbidden', 'passkey_failed'));
+}
+
+export async function signInWithPasskey() {
+  const { signed, user_handle } = await signWithPasskey();
+  const call = api.POST('/v1/auth/login/passkey', { body: { ...signed, ...sessionChoices(), user_handle } });
   enterSession(await bodyOf(call).catch(renameProblem('unauthenticated', 'passkey_failed')));
 }
 

@@ -10,7 +10,7 @@ import { countryChoices, offeredCountries } from '../market/countries';
 import { limitsOf } from '../market/delivery_table';
 import { useHomeCountry } from '../market/home_country';
 import { reloadStorefront, translate, useStorefront } from '../market/storefront';
-import { countryName, formatMoney, type Money } from '../texts/format';
+import { countryName, formatMoney, type Money, parseMoney } from '../texts/format';
 import { currentLanguage, useTexts } from '../texts/language';
 import { Checkbox } from '../ui/forms/checkbox';
 import { ChipChoices } from '../ui/forms/chip_choices';
@@ -33,13 +33,16 @@ const cheapest = (prices: (Money | undefined)[]) =>
 
 export function DeliveryFields({ value, onChange, item }: DeliveryFieldsProps) {
   const t = useTexts();
-  const { revision, delivery: table } = useStorefront();
+  const { revision, delivery: table, safeguards } = useStorefront();
   useHomeCountry(); // loads the addresses, whose country is the default
   // A market that has saved no settings may be in an upgrade, during which listings cannot have sizes.
   useEffect(() => void (revision === 0 && reloadStorefront()), [revision]);
   const choice = resolveDelivery(value, item);
   const { way, from, priceTo } = choice;
   const set = (members: DeliveryEntry) => onChange({ ...value, ...members });
+  const bearsFee = [way === ownPrice && choice.standard, choice.express, choice.hasPickup && value.pickup].some(
+    (typed) => typed && (parseMoney(typed, item.currency)?.amount ?? 0) > safeguards.postage_without_fee,
+  );
   const amountField = (name: 'standard' | 'express' | 'pickup', text: string) => (
     <Field
       name={name}
@@ -92,6 +95,13 @@ export function DeliveryFields({ value, onChange, item }: DeliveryFieldsProps) {
         </>
       )}
       {choice.hasPickup && value.pickup !== undefined && amountField('pickup', value.pickup)}
+      {safeguards.on && bearsFee && (
+        <p className="quiet delivery-note" role="status">
+          {t.delivery.feeOnPostage({
+            amount: formatMoney({ amount: safeguards.postage_without_fee, currency: item.currency }),
+          })}
+        </p>
+      )}
     </div>
   );
 }

@@ -57,7 +57,7 @@ function Balance() {
   });
   return (
     <Load query={query} ghost={<Loading count={1} />}>
-      {({ balances, next_payout_at }) =>
+      {({ balances, next_payout_at, waits_for_debt }) =>
         balances.map(({ minimum_payout, ...amounts }) => {
           const { amount, currency } = amounts.available;
           const isTooSmall = minimum_payout && amount < minimum_payout.amount;
@@ -73,7 +73,8 @@ function Balance() {
               </dl>
               {amount < 0 && <p>{t.negative}</p>}
               {amount > 0 && isTooSmall && <p>{t.minimum({ amount: formatMoney(minimum_payout) })}</p>}
-              {!isTooSmall && next_payout_at && <p>{t.next({ date: formatDate(next_payout_at) })}</p>}
+              {amount > 0 && waits_for_debt && <p>{t.waitsForDebt}</p>}
+              {!isTooSmall && !waits_for_debt && next_payout_at && <p>{t.next({ date: formatDate(next_payout_at) })}</p>}
               {amounts.pending.amount > 0 && <PendingHint />}
               {amounts.frozen.amount > 0 && <p className="quiet">{t.frozenHint}</p>}
             </section>
@@ -94,6 +95,7 @@ function PendingHint() {
   return (
     <p className="quiet">
       {terms.holds_until_completed ? t.returnPeriodHint : t.pendingHint}
+      {terms.hold_ms > 0 && ` ${t.holdHint({ days: Math.ceil(terms.hold_ms / DAY_MS) })}`}
       {first && ` ${t.firstSalesHint({ count: first.count, days: Math.ceil(first.hold_ms / DAY_MS) })}`}
     </p>
   );

@@ -5,7 +5,7 @@ import { useQuery } from '@tanstack/react-query';
 
 import { api, bodyOf } from '../api/client';
 import type { components } from '../api/schema';
-import { formatMoney } from '../texts/format';
+import { formatDeadline, formatMoney } from '../texts/format';
 import { useToolTexts } from '../texts/tool_texts';
 import { formatMoment } from '../ui/access';
 import { ActionButton } from '../ui/action_button';
@@ -58,7 +58,7 @@ function Payment({ payment, mayDismiss, onChange }: PaymentProps) {
         {attention.map((reason) => (
           <span key={reason}>{t.reasons[reason]}</span>
         ))}
-        {deadline && <strong className="deadline">{t.respondBy({ time: formatMoment(deadline) })}</strong>}
+        {deadline && <strong className="deadline">{t.respondBy({ time: formatDeadline(deadline) })}</strong>}
         <span className="quiet">{payment.provider_ref ?? id}</span>
       </span>
       {mayDismiss && attention.includes('fraud_warning') && <ActionButton action={dismiss}>{t.dismiss}</ActionButton>}

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { api, bodyOf } from '../api/client';
 import { reload } from '../api/queries';
 import { useStorefront } from '../market/storefront';
+import { formatMoney } from '../texts/format';
 import { useToolTexts } from '../texts/tool_texts';
 import { CouponForm, couponTerms, couponUses } from '../trade/sell_coupons';
 import { useAction } from '../ui/action';
@@ -23,7 +24,8 @@ function showChange() {
 
 export default function Coupons() {
   const t = useToolTexts();
-  const { currency } = useStorefront();
+  const { currency, safeguards } = useStorefront();
+  const budget = formatMoney({ amount: safeguards.coupon_budget, currency });
   const mayChange = useHasRole()('administrator');
   const [isCreating, setCreating] = useState(false);
   const [now] = useState(Date.now);
@@ -94,6 +96,7 @@ export default function Coupons() {
         <section className="list-panel" aria-labelledby="new-coupon">
           <h2 id="new-coupon">{t.lists.newCoupon}</h2>
           <p className="quiet">{t.lists.newCouponHint}</p>
+          {safeguards.on && <p className="quiet">{t.lists.couponBudget({ amount: budget })}</p>}
           <CouponForm
             currency={currency}
             path="/v1/admin/coupons"

@@ -1,20 +1,27 @@
 /** A link to a file that the server streams. The browser writes it to the disk as it arrives. */
 import type { MouseEvent, ReactNode } from 'react';
 
-import { api } from '../api/client';
-import { currentLanguage } from '../texts/language';
+import { api, bodyOf } from '../api/client';
+import { currentLanguage, currentTexts } from '../texts/language';
+import { notify } from '../ui/notices';
+import { problemText } from '../ui/problem';
 
 /** The separator that spreadsheets expect in the language of the page. */
 export const csvSeparator = () => ((1.5).toLocaleString(currentLanguage()).includes(',') ? 'semicolon' : 'comma');
 
-/** A download cannot renew an expired session, so a request of the client does that first. */
+/** A download can neither renew an expired session nor ask for a proof, so a request of the client does that first. */
 async function renewAndDownload(event: MouseEvent<HTMLAnchorElement>) {
   event.preventDefault();
   const link = document.createElement('a');
   link.href = event.currentTarget.href;
   link.download = '';
-  await api.GET('/v1/me').catch(() => undefined);
-  link.click();
+  try {
+    if (link.pathname.startsWith('/v1/admin/')) await bodyOf(api.GET('/v1/admin/proof'));
+    else await api.GET('/v1/me').catch(() => undefined);
+    link.click();
+  } catch (error) {
+    notify(problemText(currentTexts(), error as Error));
+  }
 }
 
 export function DownloadLink({ href, children }: { href: string; children: ReactNode }) {

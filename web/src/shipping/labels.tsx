@@ -82,7 +82,7 @@ export function ReturnLabel({ order, isSeller, onChanged }: LabelProps) {
   const canGet = order.allowed_actions.includes('request_return_label');
   const isSending = !isSeller && order.status === 'returning' && (canGet || !!label);
   if (!order.labels || (!isSending && !hasWay(label))) return null;
-  const { price } = order.labels;
+  const price = order.labels.return_price ?? order.labels.price;
   const isFree = order.return?.postage_paid_by === 'seller' || price.amount === 0;
   async function get() {
     await bodyOf(api.POST('/v1/orders/{id}/return-label', { params: { path: { id: order.id } } }));

@@ -87,7 +87,7 @@ export function useNotices({ id, version }: Case) {
 }
 
 function Notices({ shown }: { shown: Case }) {
-  const { caseDesk: t, moderation } = useToolTexts();
+  const { caseDesk: t, moderation, support } = useToolTexts();
   const query = useNotices(shown);
   return (
     <>
@@ -98,7 +98,11 @@ function Notices({ shown }: { shown: Case }) {
           </strong>
           {one.is_child_abuse && <ProblemNote>{t.childAbuse}</ProblemNote>}
           <p className="written">{one.explanation}</p>
-          <p className="quiet">{[one.email, formatRecent(one.received_at)].filter(Boolean).join(' · ')}</p>
+          <p className="quiet">
+            {[one.email && support.unconfirmed({ email: one.email }), formatRecent(one.received_at)]
+              .filter(Boolean)
+              .join(' · ')}
+          </p>
         </div>
       ))}
       <ProblemNote error={query.error} />

@@ -7,21 +7,21 @@ import { Link } from 'react-router-dom';
 import { api, bodyOf } from '../api/client';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
-import { Load, Page } from '../ui/page';
-import { useSecretLink } from './secret_link';
+import { Page } from '../ui/page';
+import { LoadByLink, useSecretLink } from './secret_link';
 
 export default function OwnNotice() {
   const { notices: t, moderation, support } = useTexts();
-  const params = useSecretLink();
+  const { id, secret, request } = useSecretLink();
   const query = useQuery({
-    queryKey: ['notices', params],
-    queryFn: () => bodyOf(api.GET('/v1/notices/{id}', { params })),
+    queryKey: ['notices', id, secret],
+    queryFn: () => bodyOf(api.GET('/v1/notices/{id}', request)),
     refetchInterval: 15_000,
     staleTime: 0,
   });
   return (
     <Page title={t.title} width="narrow">
-      <Load query={query}>
+      <LoadByLink query={query}>
         {({ outcome, is_mailed, email, kind, link, reason, explanation, received_at }) => (
           <div className="case-file">
             <div className="summary" role="status">
@@ -36,12 +36,12 @@ export default function OwnNotice() {
             <blockquote className="case-quote written">{explanation}</blockquote>
             {outcome === 'kept' && (
               <p>
-                {t.redress} <Link to={`/support?from=/notices/${params.path.id}`}>{support.contact}</Link>
+                {t.redress} <Link to={`/support?from=/notices/${id}`}>{support.contact}</Link>
               </p>
             )}
           </div>
         )}
-      </Load>
+      </LoadByLink>
     </Page>
   );
 }

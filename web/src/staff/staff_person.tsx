@@ -2,6 +2,7 @@
 import './staff_person.css';
 
 import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
 import { Link, useParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
@@ -12,7 +13,7 @@ import { useStorefront } from '../market/storefront';
 import { PersonTrade } from '../office/person_trade';
 import { useToolTexts } from '../texts/tool_texts';
 import { Checkboxes, choicesOf, formatMoment } from '../ui/access';
-import { Form } from '../ui/forms/form';
+import { Field, Form } from '../ui/forms/form';
 import { notify } from '../ui/notices';
 import { BackLink, Load } from '../ui/page';
 import { StaffPage, staffRoles, useHasRole } from '../ui/staff';
@@ -52,6 +53,7 @@ export default function StaffPerson() {
                 <ActAs {...account} />
               )}
               {hasRole('administrator') && account.standing === 'good' && id !== me.id && <Roles {...account} />}
+              {hasRole('administrator') && account.roles.length > 0 && id !== me.id && <SecondFactor {...account} />}
             </div>
           </div>
         )}
@@ -98,6 +100,27 @@ function ActAs({ id, display_name }: Account) {
       <Form submit={t.actAs({ name: display_name })} isSecondary onSubmit={start}>
         <p className="quiet">{t.actAsHint}</p>
       </Form>
+    </section>
+  );
+}
+
+function SecondFactor({ id }: Account) {
+  const { staff: t, security } = useToolTexts();
+  const [url, setUrl] = useState<string>();
+  async function reset() {
+    const call = api.POST('/v1/admin/users/{id}/reset-second-factor', { params: { path: { id } }, body: {} });
+    setUrl((await bodyOf(call)).url);
+  }
+  return (
+    <section aria-labelledby="reset-factor">
+      <h2 id="reset-factor">{security.factor.title}</h2>
+      {url ? (
+        <Field name="url" label={t.enrolmentLink} hint={t.enrolmentLinkHint} value={url} isReadOnly />
+      ) : (
+        <Form submit={t.resetFactor} isSecondary onSubmit={reset}>
+          <p className="quiet">{t.resetFactorHint}</p>
+        </Form>
+      )}
     </section>
   );
 }

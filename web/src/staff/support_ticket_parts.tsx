@@ -13,16 +13,24 @@ import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Field, Form } from '../ui/forms/form';
 import { ProblemNote } from '../ui/problem';
+import { secretHeaders } from './secret_link';
 
-const writerOf = ({ visitor, user }: SupportTicket) => visitor?.email ?? user.display_name;
+/** Anybody can type an address. Only its owner has the link with which a visitor writes a second time. */
+function useWriter({ visitor, user, messages }: SupportTicket) {
+  const t = useTexts().support;
+  if (!visitor) return user.display_name;
+  const hasReplied = messages.slice(1).some(({ from_support }) => !from_support);
+  return hasReplied ? visitor.email : t.unconfirmed({ email: visitor.email });
+}
 
 export function TicketSummary({ ticket }: { ticket: SupportTicket }) {
   const t = useTexts().support;
+  const writer = useWriter(ticket);
   return (
     <span className="case-row">
       <strong>{ticket.subject}</strong>
       <span className="quiet">
-        {writerOf(ticket)} · {textOf(t.statuses, ticket.status)} · {formatRecent(ticket.changed_at)}
+        {writer} · {textOf(t.statuses, ticket.status)} · {formatRecent(ticket.changed_at)}
       </span>
     </span>
   );
@@ -39,6 +47,7 @@ interface ThreadProps {
 
 export function TicketThread({ ticket, isStaff, secret, pageLink }: ThreadProps) {
   const t = useTexts().support;
+  const writer = useWriter(ticket);
   const base = isStaff ? '/v1/admin/support-tickets' : '/v1/support-tickets';
   const path = { id: ticket.id };
   const { context, user, visitor } = ticket;
@@ -53,7 +62,11 @@ export function TicketThread({ ticket, isStaff, secret, pageLink }: ThreadProps)
     const body = { text };
     if (secret)
       await bodyOf(
-        api.POST('/v1/visitor/tickets/{id}/messages', { params: { path, header, query: { secret } }, body }),
+        api.POST('/v1/visitor/tickets/{id}/messages', {
+          params: { path, header },
+          headers: secretHeaders(secret),
+          body,
+        }),
       );
     else await bodyOf(api.POST(`${base}/{id}/messages`, { params: { path, header }, body }));
     await reload('tickets');
@@ -74,7 +87,7 @@ export function TicketThread({ ticket, isStaff, secret, pageLink }: ThreadProps)
       {ticket.messages.map(({ from_support, text, at }, index) => (
         <div key={index} className={from_support ? 'case-quote from-staff' : 'case-quote'}>
           <p className="quiet">
-            {from_support ? t.desk : writerOf(ticket)} · {formatRecent(at)}
+            {from_support ? t.desk : writer} · {formatRecent(at)}
           </p>
           <p className="written">{text}</p>
         </div>

@@ -75,6 +75,13 @@ export function formatDate(time: string, style: Intl.DateTimeFormatOptions = { d
   return new Intl.DateTimeFormat(currentLanguage(), style).format(new Date(time));
 }
 
+/** Names the time zone of this device, because a mail may give the same deadline in another one. */
+export function formatDeadline(time: string): string {
+  const parts = new Intl.DateTimeFormat(currentLanguage(), { timeZoneName: 'short' }).formatToParts(new Date(time));
+  const zone = parts.find(({ type }) => type === 'timeZoneName')!.value;
+  return `${formatDate(time, { dateStyle: 'medium', timeStyle: 'short' })} (${zone})`;
+}
+
 /** The last second of the day in a date field, in the time zone of this device. */
 export const endOfDay = (day?: string) => (day ? new Date(`${day}T23:59:59`).toISOString() : undefined);
 

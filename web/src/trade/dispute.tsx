@@ -8,7 +8,7 @@ import { Link, useParams } from 'react-router-dom';
 import { api, bodyOf } from '../api/client';
 import { orderQuery, reload, useMe } from '../api/queries';
 import type { Dispute, StatementPage } from '../api/types';
-import { formatMoney } from '../texts/format';
+import { formatDeadline, formatMoney } from '../texts/format';
 import { type Texts, useTexts } from '../texts/language';
 import { Field, Form } from '../ui/forms/form';
 import { More } from '../ui/more';
@@ -59,7 +59,7 @@ function DisputeDetails({ dispute }: { dispute: Dispute }) {
         <NextStep
           key={dispute.proposals.filter(({ by }) => by !== role).length} // a new proposal closes the form that accepts the old one
           status={status === 'awaiting_seller' && role === 'seller' ? t.disputes.yourTurn : t.disputes.statuses[status]}
-          deadline={deadline_at ? `${deadlines[status]} ${formatMoment(deadline_at)}` : undefined}
+          deadline={deadline_at ? `${deadlines[status]} ${formatDeadline(deadline_at)}` : undefined}
           steps={stepsOf(t, dispute)}
           allowed={dispute.allowed_actions}
         >

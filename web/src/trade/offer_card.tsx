@@ -8,7 +8,7 @@ import { Link, useNavigate } from 'react-router-dom';
 import { api, bodyOf, keyed, Problem } from '../api/client';
 import { listingQuery, reload, useMe } from '../api/queries';
 import type { Offer } from '../api/types';
-import { formatDate, formatMoney } from '../texts/format';
+import { formatDeadline, formatMoney } from '../texts/format';
 import { textOf, type Texts, useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
@@ -72,7 +72,7 @@ export function OfferDetails({ offer, isBrief }: { offer: Offer; isBrief?: boole
 }
 
 function statusText(t: Texts, offer: Offer, name: string) {
-  const time = formatDate(offer.expires_at, { dateStyle: 'medium', timeStyle: 'short' });
+  const time = formatDeadline(offer.expires_at);
   if (offer.status === 'accepted') return t.offers.reserved({ time });
   if (!offer.status.startsWith('pending')) return textOf(t.offers.statuses, offer.status);
   return offer.allowed_actions.includes('accept') ? t.offers.yourTurn({ time }) : t.offers.theirTurn({ name, time });

@@ -56,6 +56,9 @@ export function OrderTotals({ order, isSeller }: { order: Order; isSeller: boole
         <Fact name={t.shipping.withheld}>{!!labels?.withheld.amount && formatMoney(labels.withheld)}</Fact>
         <Fact name={t.orders.paidBack}>{totals.refunded.amount > 0 && formatDeduction(totals.refunded)}</Fact>
       </dl>
+      {labels?.waiting_refund && (
+        <p className="fee-explanation">{t.labels.waitingRefund({ amount: formatMoney(labels.waiting_refund) })}</p>
+      )}
       {hasFee && !isFeeApart && <p className="fee-explanation">{t.fees.explained}</p>}
     </>
   );

@@ -8,10 +8,11 @@ import { api, keyed } from '../api/client';
 import { reload } from '../api/queries';
 import type { Dispute, Order } from '../api/types';
 import { OutboundLabel, ReturnLabel } from '../shipping/labels';
+import { formatDeadline } from '../texts/format';
 import { type Texts, useTexts } from '../texts/language';
 import { Field } from '../ui/forms/form';
 import { NextStep, OneOf, type Step } from '../ui/next_step';
-import { AddressNote, formatMoment } from './order_facts';
+import { AddressNote } from './order_facts';
 import { chosenLines, chosenPart, keptPieces, PieceFields, refundBody, RefundFields } from './order_parts';
 import { usePhotos } from './order_photos';
 import { ReturnNote, useReturnAddress } from './order_return';
@@ -24,6 +25,12 @@ const isUnsent = ({ status }: Order) => status === 'paid' || status === 'accepte
 const isPickup = (order: Order) => order.fulfilment.method === 'pickup';
 export const isReturnOpen = ({ status }: Order) => status.startsWith('return');
 
+/** The status of such a return is `return_rejected`, although the seller has said nothing. */
+const isReturnUndelivered = ({ status, labels, return: back }: Order) =>
+  status === 'return_rejected' &&
+  !back?.rejection &&
+  ['in_transit', 'lost', 'returned'].includes(labels?.return?.status ?? '');
+
 /** Returns the key of the advice. */
 function situationOf(order: Order, role: Role): string {
   const { status, fulfilment, labels } = order;
@@ -31,6 +38,7 @@ function situationOf(order: Order, role: Role): string {
   if (fulfilment.is_arranged && isUnsent(order)) return 'arranged';
   if (labels && isUnsent(order) && role === 'seller') return 'label';
   if (status === 'returning' && !order.return?.address) return isPickup(order) ? 'returnInPerson' : 'noReturnAddress';
+  if (isReturnUndelivered(order)) return 'returnUndelivered';
   if (order.withdrawal && status === 'return_requested' && role === 'seller') return 'mustTakeBack';
   if (order.withdrawal && status === 'received') return 'withdrawable';
   const isHeld = order.holds_until_completed && (status === 'shipped' || status === 'received');
@@ -52,8 +60,8 @@ export function OrderSteps({ order, role }: { order: Order; role: Role }) {
       {returnAddress.form}
       <div hidden={!!returnAddress.form}>
         <NextStep
-          status={t.orders.statuses[order.status]}
-          deadline={timer && `${outcomes[timer.type]} ${formatMoment(timer.due_at)}`}
+          status={isReturnUndelivered(order) ? t.orders.events.return_undelivered : t.orders.statuses[order.status]}
+          deadline={timer && `${outcomes[timer.type]} ${formatDeadline(timer.due_at)}`}
           steps={steps}
           allowed={shownActions(order)}
         >
@@ -237,7 +245,7 @@ function useSteps(t: Texts, order: Order, returnAddress: ReturnType<typeof useRe
             label={t.orders.reason}
             choices={isOnTime ? otherReasons : { not_received, ...otherReasons }}
           />
-          {isOnTime && <p className="quiet">{t.orders.lateOn({ date: formatMoment(late_at) })}</p>}
+          {isOnTime && <p className="quiet">{t.orders.lateOn({ date: formatDeadline(late_at) })}</p>}
           <Field name="description" label={t.disputes.whatHappened} rows={4} maxLength={4000} isRequired />
           {disputePhotos.field}
         </>

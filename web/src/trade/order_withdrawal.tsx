@@ -7,6 +7,7 @@ import { useRef, useState } from 'react';
 import { api, bodyOf, keyed, serverNow } from '../api/client';
 import { reload, useMe } from '../api/queries';
 import type { Order } from '../api/types';
+import { formatDeadline } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
 import { Form } from '../ui/forms/form';
@@ -69,7 +70,7 @@ export function Withdrawal({ order }: { order: Order }) {
       <WithdrawalNote order={order} />
       {isPossible && !isOpen && (
         <>
-          <p>{ends_at ? t.withdrawal.until({ date: formatMoment(ends_at) }) : t.withdrawal.now}</p>
+          <p>{ends_at ? t.withdrawal.until({ date: formatDeadline(ends_at) }) : t.withdrawal.now}</p>
           <Button onPress={() => show(true)}>{t.withdrawal.start}</Button>
         </>
       )}
@@ -88,6 +89,7 @@ export function Withdrawal({ order }: { order: Order }) {
           </dl>
           <PieceFields pieces={pieces} label={t.orders.items} />
           <p className="quiet">{t.withdrawal.effect}</p>
+          {order.withdrawal.recounts_bundle && <p className="quiet">{t.withdrawal.recount}</p>}
         </Form>
       )}
     </section>

@@ -127,7 +127,7 @@ function KindAndPeriod({ kind, days }: { kind: SellerKind; days: number }) {
 }
 
 /** The seller of an order as at the time of the purchase. */
-export function OrderSeller({ order: { id, seller_terms } }: { order: Order }) {
+export function OrderSeller({ order: { id, seller_terms, status } }: { order: Order }) {
   const isForStaff = useLocation().pathname.startsWith('/staff/');
   const Kind = isForStaff ? KindAndPeriod : KindNote;
   const base = isForStaff ? '/v1/admin/orders' : '/v1/orders';
@@ -138,9 +138,10 @@ export function OrderSeller({ order: { id, seller_terms } }: { order: Order }) {
     staleTime: Infinity,
   });
   if (!seller_terms) return null;
+  const hasNoReturn = !isForStaff && (status === 'completed' || status === 'closed');
   return (
     <div className="seller-kind">
-      <Kind kind={seller_terms.kind} days={seller_terms.return_days} />
+      <Kind kind={seller_terms.kind} days={hasNoReturn ? 0 : seller_terms.return_days} />
       <BusinessFacts business={data?.business} />
     </div>
   );

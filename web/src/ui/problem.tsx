@@ -22,6 +22,8 @@ export function problemText(t: Texts, error: Error): string {
   if (error.code === 'coupon_unavailable')
     return `${error.meta.coupon_code}: ${textOf(t.coupons.reasons, String(error.meta.reason))}`;
   if (error.code === 'signup_denied') return t.security.denied[error.meta.reason as keyof typeof t.security.denied];
+  if (error.code === 'credit_exhausted' || error.meta.reason === 'bundle_discount')
+    return textOf(t.refusals, String(error.meta.reason)) ?? t.problems.internal;
   const own = saleRefusalText(t, error.meta.reason) ?? pictureLimitText(t, error) ?? textOf(t.problems, error.code);
   return own ?? (currentLanguage() === 'en' && error.detail ? error.detail : t.problems.internal);
 }

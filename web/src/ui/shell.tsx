@@ -3,7 +3,7 @@ import { useIsFetching } from '@tanstack/react-query';
 import { type ReactNode, Suspense, useEffect, useState, useSyncExternalStore } from 'react';
 import { Link, type Location, NavLink, Outlet, ScrollRestoration, useLocation, useNavigation } from 'react-router-dom';
 
-import { proofPrompt, signInPrompt } from '../api/prompts';
+import { factorPrompt, proofPrompt, signInPrompt } from '../api/prompts';
 import { useCart, useLiveAccount, useMe, useUnread } from '../api/queries';
 import { sendWaitingMessages } from '../api/outbox';
 import { served } from '../api/served';
@@ -29,10 +29,12 @@ import { chooseNextScheme, useScheme } from './scheme';
 const scrollKey = ({ key, pathname, search }: Location) => (key === 'default' ? pathname + search : key);
 
 const ProofDialog = lazyPart(() => import('./proof_dialog'));
+const SecondFactorDialog = lazyPart(() => import('../accounts/second_factor_dialog'));
 const SignInDialog = lazyPart(() => import('../accounts/sign_in_dialog'));
 
 export function Shell() {
   const needsProof = proofPrompt.useIsOpen();
+  const needsFactor = factorPrompt.useIsOpen();
   const needsSignIn = signInPrompt.useIsOpen();
   const t = useTexts();
   const me = useMe();
@@ -74,6 +76,7 @@ export function Shell() {
       {served.is_missing && key === firstKey ? <NotFound /> : <Outlet />}
       <Footer />
       <Notices />
+      <Suspense>{needsFactor && <SecondFactorDialog />}</Suspense>
       <Suspense>{needsProof && <ProofDialog />}</Suspense>
       <Suspense>{needsSignIn && <SignInDialog />}</Suspense>
       <ScrollRestoration getKey={scrollKey} />

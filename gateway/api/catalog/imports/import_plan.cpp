@@ -5,8 +5,8 @@
 #include "actors/catalog/listing_check.hpp"
 #include "base/text.hpp"
 #include "gateway/api/catalog/imports/code_pages.hpp"
+#include "gateway/api/catalog/imports/import_threads.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
-#include "gateway/auth/worker_pool.hpp"
 
 namespace resalehub::listing_files {
 namespace {
@@ -55,7 +55,8 @@ result<reading_options> reading_options_of(const request_context& context) {
                          .code_page = text_of("encoding"),
                          .sheet = text_of("sheet"),
                          .layout = std::move(layout),
-                         .defaults = {.category = category, .condition = text_of("condition")}};
+                         .defaults = {.category = category, .condition = text_of("condition")},
+                         .pack_workbook = context.services().ports.pack_workbook};
 }
 
 // -- checks that need no other entity -------------------------------------------------------------
@@ -185,7 +186,7 @@ task<result<listing_file>> plan_import(request_context& context) {
   auto& services = context.services();
   result<listing_file> file = problem{code::overloaded, "Too many files are being read."};
   const std::function<void()> read = [&] { file = read_and_check(context.request.body, options); };
-  co_await services.import_thread->run(read);
+  co_await services.imports->run(options.sellers_slot, read);
   if (!file) co_return file;
   const auto& query = context.query_parameters;
   if (query.text_value("duplicates") != "create")

@@ -52,10 +52,17 @@ result<sheet> choose_sheet(std::vector<sheet> sheets, const std::string& wanted,
                  "The workbook has no sheet \"" + wanted + "\" with cells."};
 }
 
+result<std::vector<sheet>> read_sellers_workbook(std::string_view bytes,
+                                                 const reading_options& options) {
+  if (!options.pack_workbook) return read_workbook(bytes);
+  TRY(packed_bytes, options.pack_workbook(bytes));
+  return unpack_workbook(packed_bytes);
+}
+
 result<sheet> read_table(std::string_view bytes, const reading_options& options,
                          const vocabulary& words, listing_file& file) {
   if (is_workbook(bytes)) {
-    TRY(sheets, read_workbook(bytes));
+    TRY(sheets, read_sellers_workbook(bytes, options));
     for (const auto& one : sheets) file.sheets.push_back(one.name);
     return choose_sheet(std::move(sheets), options.sheet, words);
   }

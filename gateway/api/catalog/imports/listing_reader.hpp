@@ -1,7 +1,9 @@
 #pragma once
 /// Reads a file of listings (docs/market/importing.md): CSV, .xlsx or NDJSON. A mistake in a line
-/// is the refusal of that line; only what makes the whole file uncertain is a problem. Pure
-/// function, but a large file takes too long for an event loop.
+/// is the refusal of that line; only what makes the whole file uncertain is a problem. A large
+/// file takes too long for an event loop.
+
+#include <functional>
 
 #include "gateway/api/catalog/imports/column_layout.hpp"
 #include "gateway/api/catalog/imports/line_values.hpp"
@@ -19,6 +21,8 @@ struct reading_options {
   std::string sheet;      ///< empty: the one with a header
   layout_choices layout;
   line_defaults defaults;
+  /// See `gateway_ports::pack_workbook`.
+  std::function<result<std::string>(std::string_view)> pack_workbook;
 };
 
 struct listing_file {

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/described.hpp"
 #include "base/result.hpp"
 
 namespace resalehub::listing_files {
@@ -22,6 +23,7 @@ problem file_too_large_problem();
 
 /// Only a workbook has numbers, and errors such as #N/A.
 enum class cell_kind : std::uint8_t { text, number, error };
+BOOST_DESCRIBE_ENUM(cell_kind, text, number, error)
 
 struct sheet_cell {
   std::size_t column;  ///< from 0
@@ -43,6 +45,11 @@ struct sheet {
   std::vector<sheet_row> rows = {};
 };
 
+// Only the sheets of workbooks are packed, and they have no separator.
+RESALEHUB_DESCRIBE(sheet_cell, column, kind, text)
+RESALEHUB_DESCRIBE(sheet_row, number, width, cells)
+RESALEHUB_DESCRIBE(sheet, name, rows)
+
 /// `text` is from `decode_text`. Fails with the number of a line that cannot be read.
 result<sheet> read_csv_sheet(std::string_view text, char separator);
 /// Returns the first rows, as far as they can be read with this separator.
@@ -50,7 +57,11 @@ sheet peek_at_csv_sheet(std::string_view text, char separator, std::size_t rows)
 
 /// Returns true if the file starts like a workbook of any age.
 bool is_workbook(std::string_view bytes);
-/// Returns the visible sheets of an .xlsx file that are not empty.
+/// Returns the visible sheets of an .xlsx file that are not empty. A hostile file can take any
+/// amount of memory and time, so a node calls `pack_workbook` in a child process instead.
 result<std::vector<sheet>> read_workbook(std::string_view bytes);
+/// Returns the result of `read_workbook`, also a refusal, as bytes for `unpack_workbook`.
+std::string pack_workbook(std::string_view bytes);
+result<std::vector<sheet>> unpack_workbook(std::string_view packed_bytes);
 
 }  // namespace resalehub::listing_files

@@ -2,10 +2,18 @@
 
 #include <algorithm>
 
+#include "base/format_codec.hpp"
 #include "gateway/api/catalog/imports/csv.hpp"
 #include "gateway/api/catalog/imports/sheet.hpp"
 
 namespace resalehub::listing_files {
+
+struct workbook_outcome {
+  std::vector<sheet> sheets = {};
+  std::optional<problem> refusal = {};
+};
+RESALEHUB_DESCRIBE(workbook_outcome, sheets, refusal)
+
 namespace {
 
 constexpr std::uint64_t workbook_unpacked_bytes_max = 32 << 20;
@@ -88,9 +96,25 @@ result<std::vector<sheet>> read_workbook(std::string_view bytes) {
     case resalehub_workbook_too_large: return workbook_too_large_problem();
     case resalehub_workbook_stopped: return *receiver.refusal;
     case resalehub_workbook_damaged: return unreadable_workbook_problem();
+    case resalehub_workbook_long_format:
+      return problem{code::limit_exceeded,
+                     "Many styles of the workbook repeat a very long number format. Save it again "
+                     "with a spreadsheet, or as CSV."};
   }
   std::erase_if(receiver.sheets, [](const sheet& one) { return one.rows.empty(); });
   return std::move(receiver.sheets);
+}
+
+std::string pack_workbook(std::string_view bytes) {
+  auto sheets = read_workbook(bytes);
+  if (!sheets) return packed(workbook_outcome{.refusal = sheets.problem()});
+  return packed(workbook_outcome{.sheets = *std::move(sheets)});
+}
+
+result<std::vector<sheet>> unpack_workbook(std::string_view packed_bytes) {
+  TRY(outcome, decode_packed<workbook_outcome>(packed_bytes));
+  if (outcome.refusal) return *outcome.refusal;
+  return std::move(outcome.sheets);
 }
 
 }  // namespace resalehub::listing_files

@@ -1,6 +1,7 @@
 #include "gateway/api/market/import/person_record.hpp"
 
 #include "actors/accounts/email_claim.hpp"
+#include "actors/market/active_settings.hpp"
 #include "gateway/api/shared/message_values.hpp"
 #include "gateway/auth/password_formats.hpp"
 #include "gateway/routing/request_context.hpp"
@@ -8,9 +9,18 @@
 namespace resalehub::market_import {
 namespace {
 
-/// A migrated market keeps every hash that the options of Argon2 can produce.
-constexpr password_cost_limits own_hash_limits{.argon2_memory_kib = std::uint64_t{4} << 20,
-                                               .argon2_work_kib = std::uint64_t{400} << 20};
+/// A migrated market also keeps the hashes that this node's options of Argon2 produce. More memory
+/// could end the node. More passes only delay the other costly hashes.
+password_cost_limits own_hash_limits(const gateway_services& shared) {
+  constexpr std::uint64_t any_options_work_kib = std::uint64_t{400} << 20;
+  const auto& ours = shared.options.passwords;
+  password_cost_limits limits;
+  limits.argon2_memory_kib = std::max(limits.argon2_memory_kib, ours.memory_kib);
+  limits.argon2_work_kib = shared.settings()->safeguards().on
+                               ? std::max(limits.argon2_work_kib, ours.memory_kib * ours.passes)
+                               : any_options_work_kib;
+  return limits;
+}
 
 problem person_problem(std::string pointer, std::string sentence) {
   return invalid_field(std::move(pointer), code::validation_failed, std::move(sentence));
@@ -93,7 +103,8 @@ result<user::old_account> account_of_person(const record_context& context,
   if (record.status == person_status::suspended) account.standing = account_standing::suspended;
   if (record.status == person_status::banned) account.standing = account_standing::banned;
   if (record.password_hash) {
-    const auto limits = context.has_own_ids() ? own_hash_limits : password_cost_limits{};
+    const auto limits = context.has_own_ids() ? own_hash_limits(context.request.services())
+                                              : password_cost_limits{};
     const auto hash = normalize_password_hash(record.password_hash->value, limits);
     if (!hash) return person_problem("/password_hash", hash.problem().detail);
     account.password_hash = *hash;
@@ -125,6 +136,27 @@ std::string facts_of_account(const user::adoption_status& account) {
   if (account.standing == account_standing::banned) facts.status = person_status::banned;
   if (account.phase == user::phase::anonymized) facts.status = person_status::deleted;
   return packed(facts);
+}
+
+/// An account that exists keeps its standing, so a stricter one of the record is lost.
+void warn_of_lost_standing(account_standing of_record, const user::adoption_status& account,
+                           record_identity& identity) {
+  if (account.phase == user::phase::anonymized || of_record <= account.standing) return;
+  identity.warnings.push_back({"/status", code::already_exists,
+                               "is " + std::string{name_of(of_record)} + ", but the account " +
+                                   to_text(identity.id) + " here is not, and keeps its standing"});
+}
+
+/// With the safeguards, the warnings about a new join are errors unless the record allows it.
+std::optional<problem> check_join(const record_context& context, const person_record& record,
+                                  std::vector<field_problem> warnings) {
+  if (warnings.empty() || record.allow_join.value_or(false) ||
+      !context.request.services().settings()->safeguards().on)
+    return std::nullopt;
+  problem refusal{code::already_exists, "The person is not joined to the account here."};
+  for (auto& one : warnings) one.detail += ": change the address, or set allow_join";
+  refusal.errors = std::move(warnings);
+  return refusal;
 }
 
 /// Returns the account that has the address; none if it is free.
@@ -192,6 +224,7 @@ task<result<record_identity>> check_record(const record_context& context,
   CO_TRY(own, co_await request.call(id, user::read_adoption{}));
   if (own.phase != user::phase::absent) {
     identity.facts = facts_of_account(own);
+    warn_of_lost_standing(planned.standing, own, identity);
     co_return identity;
   }
   auto other = own.merged_into.value_or(user_id{});
@@ -213,6 +246,14 @@ task<result<record_identity>> check_record(const record_context& context,
         "account");
   identity.id = other;
   identity.facts = facts_of_account(existing);
+  warn_of_lost_standing(planned.standing, existing, identity);
+  if (own.merged_into) co_return identity;
+  // In the old market, too, anybody could have signed up with the address.
+  if (!record.email_verified.value_or(false))
+    identity.warnings.push_back({"/email_verified", code::already_exists,
+                                 "is not true, but the account " + to_text(other) +
+                                     " here has this address, and gets this person's history"});
+  CO_TRY_VOID(check_join(context, record, identity.warnings));
   co_return identity;
 }
 

@@ -34,6 +34,8 @@ struct person_record {
   std::optional<user::declaration_body> seller_declaration{};
   std::optional<std::vector<user::address>> addresses{};
   std::optional<text<1, 2000>> avatar{};  ///< a path or a URL
+  /// The operator accepts that the person becomes an account here in spite of a warning.
+  std::optional<bool> allow_join{};
   /// Only a file with own ids may have the rest.
   std::optional<std::uint64_t> version{};
   std::optional<cart_id> open_cart{};
@@ -42,7 +44,7 @@ struct person_record {
 };
 RESALEHUB_DESCRIBE(person_record, type, id, email, display_name, email_verified, password_hash,
                    created_at, status, locale, time_zone, seller, seller_declaration, addresses,
-                   avatar, version, open_cart, sessions, sessions_started)
+                   avatar, version, open_cart, sessions, sessions_started, allow_join)
 
 /// The facts for the records that refer to a person. They describe the account if it exists, so a
 /// person who was erased after an earlier run is deleted.

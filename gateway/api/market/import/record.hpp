@@ -104,9 +104,10 @@ struct record_identity {
   entity_id id{};
   std::string facts{};  ///< any few bytes, such as a packed struct; without personal data
   std::vector<unique_value> unique_values{};
-  bool needs_attachments = true;  ///< false if an earlier run has stored them
+  bool needs_attachments = true;          ///< false if an earlier run has stored them
+  std::vector<field_problem> warnings{};  ///< the report names them, and the import goes on
 };
-RESALEHUB_DESCRIBE(record_identity, id, facts, unique_values, needs_attachments)
+RESALEHUB_DESCRIBE(record_identity, id, facts, unique_values, needs_attachments, warnings)
 
 struct resolved_record {
   record_type type{};

@@ -119,6 +119,16 @@ TEST_CASE_METHOD(sample_market, "an owner's text that cannot be formatted is pas
   }
 }
 
+TEST_CASE_METHOD(sample_market, "a stored notice gets no later sentence", "[notifications]") {
+  messaging::notice_values values;
+  const auto shown = [&] {
+    return render({.name = "payout.cancelled", .values = packed(values)}, {"en"}).text;
+  };
+  CHECK(shown() == "The amount goes back to your balance.");
+  values.set(&messaging::notice_fields::has_later_parts, true);
+  CHECK_THAT(shown(), Catch::Contains("after a chargeback"));
+}
+
 TEST_CASE_METHOD(sample_market, "an operator's text is no ICU message", "[notifications]") {
   add_file("fr", R"({"words": {"unsubscribe": "L'arrêt", "more": "+{count}"}, "templates": {
     "order.shipped": ["L'{title} {0} {} '' {Title} }{", "Suivi {tracking_number}.", "#1 d'{carrier}."],

@@ -13,8 +13,8 @@ import { OwnerIcon } from './icons';
 import { OwnerPage, Panel } from './owner_page';
 import { ownerPages } from './places';
 
-const loadChecklist = async () => (await bodyOf(api.GET('/v1/admin/market/checklist'))).data;
-type Item = Awaited<ReturnType<typeof loadChecklist>>[number];
+const loadChecklist = () => bodyOf(api.GET('/v1/admin/market/checklist'));
+type Item = Awaited<ReturnType<typeof loadChecklist>>['data'][number];
 
 const stripeOptions = [
   'payments.provider = "stripe"',
@@ -34,6 +34,9 @@ const remedies: Record<string, { path?: string; options?: string[] }> = {
   seller_kinds: { path: '/owner/duties' },
   notices: { path: '/owner/duties' },
   seller_report: { path: '/owner/duties' },
+  no_safeguards: { path: '/owner/safeguards' },
+  no_second_factor: { path: '/owner/safeguards' },
+  no_first_sales_hold: { options: ['payouts.first_sales_hold_ms = 1209600000'] },
   no_mail_server: { options: ['mail.url = "smtps://mail.example.com"', 'mail.user = "…"', 'mail.password = "…"'] },
   example_sender: { options: ['mail.from = "hello@your-domain.com"'] },
   no_site_url: { options: ['messaging.site_url = "https://your-domain.com"'] },
@@ -53,7 +56,18 @@ export default function Checklist() {
   const query = useQuery({ queryKey: ['checklist'], queryFn: loadChecklist, staleTime: 0, refetchInterval: 10_000 });
   return (
     <OwnerPage title={t.checklist.title} intro={t.checklist.intro} aside={<NextSteps />}>
-      <Load query={query}>{(items) => <Items items={items} />}</Load>
+      <Load query={query}>
+        {({ data, recommended }) => (
+          <>
+            <Items items={data} />
+            {recommended.length > 0 && (
+              <Panel title={t.checklist.recommended} hint={t.checklist.recommendedHint}>
+                <Remedies codes={recommended} />
+              </Panel>
+            )}
+          </>
+        )}
+      </Load>
     </OwnerPage>
   );
 }
@@ -92,28 +106,35 @@ function Entry({ item, status, missing, startsOpen }: Item & { startsOpen: boole
     </>
   );
   if (status !== 'open') return <div className="checklist-heading">{heading}</div>;
-  const options = [...new Set(missing.flatMap((code) => remedies[code]?.options ?? []))];
   return (
     <details open={startsOpen}>
       <summary className="checklist-heading">
         {heading}
         <Icon name="down" />
       </summary>
-      <div className="checklist-remedies">
-        <p className="quiet">{t.reasons[item]}</p>
-        {missing.map((code) => {
-          const path = remedies[code]?.path;
-          const text = textOf(t.missing, code) ?? code;
-          return <p key={code}>{path ? <Link to={path}>{text}</Link> : text}</p>;
-        })}
-        {options.length > 0 && (
-          <>
-            <p className="quiet">{t.setOptions}</p>
-            <pre>{options.join('\n')}</pre>
-          </>
-        )}
-      </div>
+      <Remedies codes={missing} reason={t.reasons[item]} />
     </details>
+  );
+}
+
+function Remedies({ codes, reason }: { codes: string[]; reason?: string }) {
+  const t = useOwnerTexts().owner.checklist;
+  const options = [...new Set(codes.flatMap((code) => remedies[code]?.options ?? []))];
+  return (
+    <div className="checklist-remedies">
+      {reason && <p className="quiet">{reason}</p>}
+      {codes.map((code) => {
+        const path = remedies[code]?.path;
+        const text = textOf(t.missing, code) ?? code;
+        return <p key={code}>{path ? <Link to={path}>{text}</Link> : text}</p>;
+      })}
+      {options.length > 0 && (
+        <>
+          <p className="quiet">{t.setOptions}</p>
+          <pre>{options.join('\n')}</pre>
+        </>
+      )}
+    </div>
   );
 }
 

@@ -17,6 +17,7 @@ export const ownerPages = [
   { name: 'languages', path: '/owner/languages', members: ['languages'] },
   { name: 'regions', path: '/owner/regions', members: ['time_zone', 'countries', 'currency', 'currencies'] },
   { name: 'duties', path: '/owner/duties', members: ['duties'] },
+  { name: 'safeguards', path: '/owner/safeguards', members: ['safeguards'] },
   { name: 'search', path: '/owner/search', members: ['synonyms'] },
   { name: 'places', path: '/owner/places', members: [] },
   { name: 'history', path: '/owner/history', members: [] },

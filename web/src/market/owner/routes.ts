@@ -23,6 +23,7 @@ export const ownerRoute: RouteObject = {
     { path: 'languages', ...page(() => import('./languages/page')) },
     { path: 'regions', ...page(() => import('./regions')) },
     { path: 'duties', ...page(() => import('./duties/page')) },
+    { path: 'safeguards', ...page(() => import('./safeguards/page')) },
     { path: 'search', ...page(() => import('./search/page')) },
     { path: 'places', ...page(() => import('./search/places_page')) },
     { path: 'history', ...page(() => import('./history/page')) },

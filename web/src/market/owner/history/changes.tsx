@@ -29,7 +29,12 @@ export function Changes({ revision }: { revision: number }) {
   return (
     <Load query={query} ghost={<Loading count={1} />}>
       {([earlier, later]) => {
-        const all = differences({ ...earlier, duties: dutiesOf(earlier) }, { ...later, duties: dutiesOf(later) });
+        // The first choice of safeguards is listed value by value.
+        const safeguards = earlier.safeguards ?? (later.safeguards && {});
+        const all = differences(
+          { ...earlier, duties: dutiesOf(earlier), safeguards },
+          { ...later, duties: dutiesOf(later) },
+        );
         return (
           <ul className="changes">
             {all.slice(0, shownMax).map((difference, index) => (
@@ -53,6 +58,7 @@ function Change({ pointer, before, after, earlier }: Difference & { earlier: Set
   if (member === 'synonyms' && before === null) return <span>{t.owner.search.ownList}</span>;
   if (member === 'synonyms' && after === null) return <span>{t.owner.search.builtInList}</span>;
   if (member === 'delivery') return <span>{after === null ? t.editors.delivery.builtIn : t.editors.delivery.own}</span>;
+  if (member === 'safeguards') return <span>{t.safeguards.byServer}</span>;
   if (Array.isArray(before) && Array.isArray(after)) return <span>{words.reordered}</span>;
   if (isContainer(before)) return <span>{words.removed}</span>;
   if (isContainer(after)) return <span>{words.added({ name: describeEntry(t, after, pointer) })}</span>;
@@ -62,7 +68,7 @@ function Change({ pointer, before, after, earlier }: Difference & { earlier: Set
     const text = String(value);
     if (['logo', 'icon', 'picture'].includes(member)) return <img src={pictureUrl(text)} alt={t.owner.parts.picture} />;
     if (member.endsWith('_bp')) return formatPercent(Number(value));
-    if (['fixed', 'floor', 'cap', 'amount'].includes(member))
+    if (['fixed', 'floor', 'cap', 'amount', 'credit', 'postage_without_fee', 'coupon_budget'].includes(member))
       return formatMoney({ amount: Number(value), currency: String(currency) });
     if (typeof value === 'boolean' || ['kind', 'payer', 'way_to_sell'].includes(member)) return describeValue(t, text);
     if (member !== 'colour' || !isColour(text)) return text;

@@ -3,9 +3,10 @@ import '../fields.css';
 import './setup.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { Link, useLocation, useNavigate } from 'react-router-dom';
 
+import { AddFactor, firstSettingsQuery, hasFactor } from '../../../accounts/second_factor';
 import { SignUpForm } from '../../../accounts/sign_up';
 import { api, bodyOf, Problem } from '../../../api/client';
 import { meQuery, queryClient, useMe } from '../../../api/queries';
@@ -70,11 +71,27 @@ export default function Setup() {
 }
 
 function FirstSettings() {
-  const t = useOwnerTexts().owner.setup;
+  const { owner, security } = useOwnerTexts();
+  const t = owner.setup;
   const settings = useQuery(defaultsQuery);
-  const presets = useQuery(presetsQuery);
+  const signIn = useQuery(firstSettingsQuery('setup'));
+  const [hasEnrolled, setEnrolled] = useState(false);
+  const isProtected = hasEnrolled || (!!signIn.data && hasFactor(signIn.data));
+  const presets = useQuery({ ...presetsQuery, enabled: isProtected && settings.data?.number === 0 });
   if (!settings.data) return <Waiting query={settings} />;
   if (settings.data.number > 0) return <DeadEnd title={t.isDone} text={t.isDoneHint} leadsToOwner />;
+  if (!signIn.data) return <Waiting query={signIn} />;
+  if (!isProtected) {
+    return (
+      <StepLayout step="account" texts={t.factor}>
+        {signIn.data.needs_enrolment_link ? (
+          <p>{security.factor.needsLink}</p>
+        ) : (
+          <AddFactor onDone={() => setEnrolled(true)} />
+        )}
+      </StepLayout>
+    );
+  }
   if (!presets.data) return <Waiting query={presets} />;
   return <Steps defaults={settings.data.document} presets={presets.data} />;
 }

@@ -11,12 +11,14 @@ interface LayoutProps {
   step: Step;
   /** The steps take on the colour that the owner has chosen. */
   palette?: Palette;
+  /** For a further part of a step. */
+  texts?: { question: string; intro: string };
   aside?: ReactNode;
   children: ReactNode;
 }
 
 /** One question of the first steps, under a bar that shows how far they have come. */
-export function StepLayout({ step, palette, aside, children }: LayoutProps) {
+export function StepLayout({ step, palette, texts, aside, children }: LayoutProps) {
   const t = useOwnerTexts().owner.setup;
   return (
     <Page title={t.title} ownHeading>
@@ -33,8 +35,8 @@ export function StepLayout({ step, palette, aside, children }: LayoutProps) {
               </li>
             ))}
           </ol>
-          <PageHeading key={step}>{t.questions[step]}</PageHeading>
-          <p className="setup-intro">{t.intros[step]}</p>
+          <PageHeading key={step}>{texts?.question ?? t.questions[step]}</PageHeading>
+          <p className="setup-intro">{texts?.intro ?? t.intros[step]}</p>
           {children}
         </div>
         {aside}

@@ -1,0 +1,15 @@
+#pragma once
+/// The rules for the commands and events of user_factor.hpp. Only the user entity calls them.
+
+#include "actors/accounts/user.hpp"
+
+namespace resalehub::user {
+
+result<decision<event>> handle(const state& s, const factor_command& c, const context& ctx);
+void apply_event(state& s, const factor_event& e);
+
+/// Records that a member of staff has used a passkey to open this session, or has added one in it.
+void note_passkey_of_staff(const state& s, std::uint64_t session, const context& ctx,
+                           decision<event>& d);
+
+}  // namespace resalehub::user

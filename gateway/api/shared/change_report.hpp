@@ -1,0 +1,17 @@
+#pragma once
+/// Notifies all administrators of what a member of staff has changed or exported, so that the use
+/// of a stolen session is noticed. Call it from a request's coroutine.
+
+#include "actors/accounts/staff_alert.hpp"
+#include "gateway/routing/request_context.hpp"
+
+namespace resalehub {
+
+/// Does nothing for an operator, before data format 8, and while the safeguards are off, unless the
+/// change itself has ended them. It logs its failure, so the caller of a committed change may
+/// ignore that.
+task<std::optional<problem>> report_to_administrators(const request_context& context,
+                                                      user::alert_topic topic, std::string detail,
+                                                      bool had_safeguards = false);
+
+}  // namespace resalehub

@@ -1,0 +1,180 @@
+"""The safeguards against a buyer and a seller who work together. The credit is 50.00, and the
+labels cost 4.90, 6.90 and 14.90."""
+
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+from harness.advertising import advertise
+from harness.market import change_market
+from harness.node import Node
+from harness.parcels import SENDER
+from harness.payouts import balance, earn, wait_for
+from harness.sellers import BUSINESS, KINDS_ON, declare
+from harness.story import euros
+from money.deals import Deal, sell_parcel
+
+
+@pytest.fixture(scope="module")
+def node(clock):
+    options = clock.TRUSTED | {"cluster.partitions": 4, "safeguards.enabled": True}
+    with Node(options, clock=clock) as running:
+        change_market(running, duties=KINDS_ON)
+        yield running
+
+
+@pytest.fixture
+def seller(market):
+    person = market.seller()
+    declare(person)
+    return person
+
+
+@pytest.fixture
+def business(market):
+    person = market.seller()
+    declare(person, BUSINESS)
+    return person
+
+
+def test_a_seller_in_debt_gets_no_further_label(seller, buyer):
+    listing = sell_parcel(seller, 0)
+    for rounds in range(1, 4):
+        Deal(seller, buyer, (listing, 1)).post("accepted").refund().expect(201)
+        wait_for(lambda: balance(seller), (0, 0, -1490 * rounds))
+    deal = Deal(seller, buyer, (listing, 1))
+    refused = deal.act(seller, "label", SENDER).expect_problem(409, "credit_exhausted")
+    assert refused["meta"] == {"reason": "label"} and deal.read()["status"] == "paid"
+    deal.act(seller, "ship", {"carrier": "DHL"}).expect(200)
+
+
+def test_refunds_of_many_parcels_at_once_stay_within_the_credit(market, clock, seller, buyer):
+    listing = sell_parcel(seller, 1000)
+    deals = [Deal(seller, buyer, (listing, 1)).post("accepted") for _ in range(6)]
+    for deal in deals:
+        deal.refund().expect(201)
+
+    def refunds():
+        return sorted((one["totals"]["refunded"]["amount"],
+                       (one["labels"]["waiting_refund"] or euros(0))["amount"])
+                      for one in map(Deal.read, deals))
+
+    def delays_told():
+        told = [one["type"] for one in seller.api.get_all("/v1/notifications")]
+        return told.count("order.refund_delayed")
+
+    wait_for(refunds, 3 * [(1000, 1490)] + 3 * [(2490, 0)])
+    wait_for(delays_told, 3)
+    wait_for(lambda: balance(seller), (0, 0, -3 * 1490))
+    market.operator().post_with_key("/admin/debts/write-off", {
+        "seller_id": seller.id, "amount": euros(3 * 1490)}).expect(200)
+    clock.advance(86_400)
+    wait_for(lambda: seller.api.get("/v1/me").status, 401)
+    seller.use_session(seller.log_in()[0])
+    wait_for(refunds, 6 * [(2490, 0)])
+    assert delays_told() == 3
+
+
+def test_a_busy_seller_gets_labels_for_more_than_the_credit(seller, buyer):
+    listing = sell_parcel(seller, 100)
+    for _ in range(6):
+        Deal(seller, buyer, (listing, 1)).act(seller, "label", SENDER).expect(200)
+
+
+def test_two_taps_get_one_label(seller, buyer):
+    deal = Deal(seller, buyer, (sell_parcel(seller, 100), 1))
+    clients = [seller.log_in()[1] for _ in range(4)]
+    with ThreadPoolExecutor(4) as pool:
+        orders = pool.map(lambda one: one.post(f"{deal.path}/label", SENDER).expect(200), clients)
+    assert len({one["labels"]["outbound"]["shipment_id"] for one in orders}) == 1
+
+
+def test_a_return_label_that_the_refund_cannot_pay_is_not_sold(business, buyer):
+    listing = sell_parcel(business, 50, "small")
+    deal = Deal(business, buyer, (listing, 12)).post("accepted", "delivered")
+    order = deal.act(buyer, "withdraw", {"lines": [deal.line(listing)]}).expect(200)
+    assert order["status"] == "returning" and "request_return_label" not in order["allowed_actions"]
+    refused = deal.act(buyer, "return-label").expect_problem(409, "invalid_transition")
+    assert "would not pay for a label" in refused["detail"]
+
+
+def test_a_return_label_fits_what_goes_back(business, buyer):
+    listing = sell_parcel(business, 2000, "small")
+    deal = Deal(business, buyer, (listing, 12)).post("accepted", "delivered")
+    labels = deal.act(buyer, "withdraw", {"lines": [deal.line(listing)]}).expect(200)["labels"]
+    assert (labels["price"], labels["return_price"]) == (euros(1490), euros(490))
+    shipment = deal.act(buyer, "return-label").expect(200)["labels"]["return"]["shipment_id"]
+    deal.scan("return", "accepted", "delivered")
+    deal.wait_for("return_shipped")
+    deal.act(business, "receive-return", {"restock": True}).expect(200)
+    deal.wait_for_refunds(2000 - 490)
+    assert buyer.market.operator().get(f"/admin/shipments/{shipment}").json["cost"] == euros(400)
+
+
+def test_own_postage_above_the_limit_bears_the_fee(seller, buyer):
+    def sell(postage):
+        options = [{"method": "standard", "price": euros(postage)}]
+        return Deal(seller, buyer, (seller.sell(price=euros(1), shipping_options=options), 1))
+
+    assert sell(2000).read()["commission"] == euros(0)
+    deal = sell(50_000)
+    assert deal.read()["commission"] == euros(4800)
+    deal.refund(amount=euros(1)).expect(201)
+    deal.wait_for_refunds(1)
+    assert deal.read()["commission"] == euros(4800)
+    deal.refund(shipping=euros(40_000)).expect(201)
+    deal.wait_for_refunds(40_001)
+    assert deal.read()["commission"] == euros(800)
+
+
+def test_the_providers_fees_for_cancellations_use_up_the_credit(market, seller, buyer):
+    listing = sell_parcel(seller, 210_070)
+    Deal(seller, buyer, (listing, 1)).act(buyer, "cancel").expect(200)
+    deal = Deal(seller, buyer, (listing, 1))
+    assert deal.act(buyer, "cancel").expect_problem(409, "credit_exhausted")["meta"] == {
+        "reason": "cancel"}
+    deal.act(seller, "cancel").expect(200)
+
+    declare(buyer := market.seller())
+    Deal(seller, buyer, (listing, 1)).act(buyer, "cancel").expect(200)
+    campaign = advertise(buyer, buyer.sell())
+    wait_for(lambda: buyer.api.get(campaign).expect(200)["is_out_of_credit"], True)
+
+
+def test_a_released_earning_is_refunded_only_by_staff(market, seller, buyer):
+    body = {"order_id": earn(seller, buyer)}
+    refused = seller.api.post_with_key("/v1/refunds", body)
+    assert "only support" in refused.expect_problem(409, "invalid_transition")["detail"]
+    market.operator().post_with_key("/admin/refunds", body).expect(201)
+
+
+def test_a_coupon_of_the_market_ends_with_its_budget(market, seller, buyer):
+    market.operator().post("/admin/coupons", {"code": "ALL", "percent_off": 100}).expect(201)
+
+    def try_to_buy(price):
+        body = {"listing_id": seller.sell(price=euros(price))["id"], "quantity": 1,
+                "coupon_codes": ["ALL"], "complete": {}}
+        return buyer.api.post_with_key("/v1/checkouts", body)
+
+    [first] = try_to_buy(30_000).expect(201)["order_ids"]
+    assert "budget" in try_to_buy(20_001).expect_problem(409, "coupon_unavailable")["detail"]
+    try_to_buy(20_000).expect(201)
+    seller.api.post(f"/v1/orders/{first}/cancel").expect(200)
+    wait_for(lambda: try_to_buy(30_000).status, 201)
+
+
+def test_a_withdrawal_from_unsent_pieces_counts_the_bundle_again(business, buyer):
+    business.api.put("/v1/me/seller/bundle-discounts", {"tiers": [
+        {"items_min": 3, "percent_off": 10}, {"items_min": 5, "percent_off": 25}]}).expect(200)
+    cups = business.sell(price=euros(2000), quantity=5)
+    deal = Deal(business, buyer, (cups, 5))
+    for withdrawn, kept_price in [(1, 4 * 1800), (2, 2 * 2000), (1, 2000)]:
+        deal.act(buyer, "withdraw", {"lines": [deal.line(cups, withdrawn)]}).expect(200)
+        deal.wait_for_refunds(7500 - kept_price)
+        assert deal.read()["commission"] == euros(kept_price // 10)
+
+    dear, cheap = business.sell(price=euros(100_000)), business.sell(price=euros(100), quantity=4)
+    deal = Deal(business, buyer, (dear, 1), (cheap, 4))
+    refused = deal.act(buyer, "withdraw", {"lines": [deal.line(cheap, 4)]})
+    assert refused.expect_problem(409, "invalid_transition")["meta"]["reason"] == "bundle_discount"
+    assert deal.act(buyer, "withdraw", {}).expect(200)["status"] == "cancelled"

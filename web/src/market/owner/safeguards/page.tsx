@@ -1,0 +1,119 @@
+/** The switch and the parts of the safeguards against cheating. */
+import type { ReactNode } from 'react';
+import { Link } from 'react-router-dom';
+
+import { digitsOf, formatMoney } from '../../../texts/format';
+import { useOwnerTexts } from '../../../texts/owner_texts';
+import { Checkbox } from '../../../ui/forms/checkbox';
+import { useStorefront } from '../../storefront';
+import { ProblemAt, useDraft } from '../draft';
+import { NumberSetting } from '../number_setting';
+import { OwnerPage, Panel } from '../owner_page';
+import type { Storefront } from '../settings';
+
+type Safeguards = Storefront['safeguards'];
+type Amount = 'credit' | 'postage_without_fee' | 'coupon_budget';
+type Rule = Exclude<keyof Safeguards, Amount | 'on'>;
+
+const amountMax = 1_000_000_000;
+/** In minor units: by how much the postage of the example exceeds the setting. */
+const exampleExcess = 1000;
+/** The text of the example names this number. */
+const exampleUses = 100;
+
+export default function SafeguardsPage() {
+  const t = useOwnerTexts().safeguards;
+  const [{ on }, set] = useSafeguards();
+  return (
+    <OwnerPage title={t.title} intro={t.intro}>
+      <Panel hint={on ? t.isOn : t.isOff}>
+        <Checkbox checked={on} onChange={({ target }) => set({ on: target.checked })}>
+          {t.switches.on}
+        </Checkbox>
+        <ProblemAt pointer="/safeguards" />
+        <ProblemAt pointer="/safeguards/on" />
+      </Panel>
+      {on && <Parts />}
+    </OwnerPage>
+  );
+}
+
+/** Until the owner has chosen, the document has no safeguards, and the storefront has those of the server. */
+function useSafeguards() {
+  const { draft, change } = useDraft();
+  const inForce = useStorefront().safeguards;
+  const set = (members: Partial<Safeguards>) =>
+    change((next) => (next.safeguards = { ...(next.safeguards ?? inForce), ...members }));
+  return [draft.safeguards ?? inForce, set] as const;
+}
+
+function Parts() {
+  const t = useOwnerTexts().safeguards;
+  const { currency } = useDraft().draft;
+  const [{ credit, postage_without_fee, coupon_budget }] = useSafeguards();
+  const money = (amount: number) => formatMoney({ amount, currency }, 'short');
+  return (
+    <>
+      <AmountPart name="credit" example={t.examples.credit({ amount: money(credit) })} />
+      <AmountPart
+        name="postage_without_fee"
+        example={t.examples.postage_without_fee({
+          postage: money(postage_without_fee + exampleExcess),
+          excess: money(exampleExcess),
+        })}
+      />
+      <AmountPart
+        name="coupon_budget"
+        example={t.examples.coupon_budget({ discount: money(Math.floor(coupon_budget / exampleUses)) })}
+      />
+      <RulePart name="payout_checks" />
+      <RulePart name="bundle_recount" />
+      <RulePart name="staff_second_factor">
+        <p>
+          <Link to="/account/security">{t.addFactor}</Link>
+        </p>
+      </RulePart>
+      <Panel title={t.further} hint={t.furtherHint} />
+    </>
+  );
+}
+
+function AmountPart({ name, example }: { name: Amount; example: string }) {
+  const t = useOwnerTexts();
+  const { currency } = useDraft().draft;
+  const [safeguards, set] = useSafeguards();
+  const max = formatMoney({ amount: amountMax, currency }, 'short');
+  return (
+    <Panel title={t.owner.parts[name]} hint={t.safeguards.hints[name]}>
+      <NumberSetting
+        pointer={`/safeguards/${name}`}
+        label={t.safeguards.labels[name]({ currency })}
+        hint={example}
+        problem={safeguards[name] > amountMax ? t.safeguards.tooMuch({ max }) : undefined}
+        places={digitsOf(currency)}
+        keepsZeros
+        empty={0}
+        placeholder="0"
+        value={safeguards[name]}
+        onChange={(amount) => set({ [name]: amount ?? 0 })}
+      />
+    </Panel>
+  );
+}
+
+function RulePart({ name, children }: { name: Rule; children?: ReactNode }) {
+  const t = useOwnerTexts();
+  const [safeguards, set] = useSafeguards();
+  return (
+    <Panel title={t.owner.parts[name]} hint={t.safeguards.hints[name]}>
+      <div>
+        <Checkbox checked={safeguards[name]} onChange={({ target }) => set({ [name]: target.checked })}>
+          {t.safeguards.switches[name]}
+        </Checkbox>
+        <ProblemAt pointer={`/safeguards/${name}`} />
+        <p className="setting-hint">{t.safeguards.examples[name]}</p>
+      </div>
+      {children}
+    </Panel>
+  );
+}
