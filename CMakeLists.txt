@@ -21,18 +21,26 @@ add_library(resalehub_flags INTERFACE)
 target_include_directories(resalehub_flags INTERFACE ${CMAKE_SOURCE_DIR})
 set(is_test $<OR:$<STREQUAL:$<TARGET_PROPERTY:NAME>,resalehub_test_main>,$<IN_LIST:resalehub_test_main,$<TARGET_PROPERTY:LINK_LIBRARIES>>>)
 set(is_cold $<BOOL:$<TARGET_PROPERTY:IS_COLD>>)
-set(optimisation -O$<IF:${is_test},0,$<IF:${is_cold},1,2>>)
+set(optimisation -O$<IF:${is_test},0,$<IF:${is_cold},s,2>>)
 # These passes of g++ are slow, and do little for code that mostly moves strings and messages.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   set(without_slow_passes -fno-tree-pta -fno-tree-dominator-opts -fno-tree-pre -fno-tree-vrp
     -fno-tree-vectorize -fno-gcse -fno-thread-jumps -fno-ipa-icf -fno-schedule-insns2
     -fno-expensive-optimizations -fno-inline-functions)
   list(TRANSFORM without_slow_passes REPLACE ".+" "$<$<NOT:$<BOOL:$<TARGET_PROPERTY:IS_HOT>>>:\\0>")
-  # Cold code has few loops and computes little, so it also does without these.
+  # Cold code has few loops and computes little, so it also does without these. With -Os it has a
+  # third less machine code than with -O1.
   set(without_more_passes -fno-tree-loop-optimize -fno-move-loop-invariants -fno-if-conversion
     -fno-if-conversion2 -fno-tree-reassoc -fno-tree-slsr -fno-tree-sink -fno-tree-dse -fno-dse
     -fno-forward-propagate -fno-cprop-registers -fno-shrink-wrap -fno-ipa-modref
-    -fno-ipa-reference -fno-inline-functions-called-once)
+    -fno-ipa-reference -fno-inline-functions-called-once -fno-ipa-cp -fno-ipa-sra -fno-ipa-vrp
+    -fno-ipa-bit-cp -fno-ipa-ra -fno-partial-inlining -fno-code-hoisting -fno-crossjumping
+    -fno-cse-follow-jumps -fno-devirtualize -fno-peephole2 -fno-rerun-cse-after-loop
+    -fno-tree-tail-merge -fno-isolate-erroneous-paths-dereference -fno-lra-remat -fno-caller-saves)
+  # -Os would copy strings with `rep movsb`, which is slow for short ones. This calls memcpy instead.
+  if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+    list(APPEND without_more_passes -mstringop-strategy=libcall)
+  endif()
   list(TRANSFORM without_more_passes REPLACE ".+" "$<${is_cold}:\\0>")
   list(APPEND optimisation ${without_slow_passes} ${without_more_passes})
   # g++ collects its own garbage later: about 5 % faster for 250 MB more memory, with the same output.
@@ -77,6 +85,11 @@ elseif(RESALEHUB_SANITIZE STREQUAL "thread")
   target_compile_options(resalehub_flags INTERFACE -fsanitize=thread)
   target_link_options(resalehub_flags INTERFACE -fsanitize=thread)
 endif()
+# The program, the simulator and the tests allocate much. Sanitizers have an allocator of their own.
+if(NOT RESALEHUB_SANITIZE)
+  find_library(TCMALLOC tcmalloc_minimal REQUIRED)
+  target_link_libraries(resalehub_flags INTERFACE ${TCMALLOC})
+endif()
 
 # -- the product: each folder uses only folders above it ----------------------------------------------
 add_subdirectory(base)
@@ -100,19 +113,43 @@ function(share_header headers owner)
 endfunction()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   share_header(actors/entity/typed_entity.hpp resalehub_entity resalehub_runtime resalehub_cluster)
-  share_header(actors/entity/typed_entity.hpp resalehub_actors resalehub_placement)
-  share_header(gateway/routing/route_templates.hpp
+  # At least half of the units of rules and handlers include each of these protocols anyway.
+  set(protocols actors/accounts/user.hpp actors/catalog/listing.hpp actors/money/ledger.hpp)
+  set(rules_headers
+    actors/entity/typed_entity.hpp ${protocols} actors/money/balance.hpp actors/money/payment.hpp)
+  share_header("${rules_headers}" resalehub_actors resalehub_placement)
+  share_header("gateway/routing/route_templates.hpp;actors/market/active_settings.hpp;${protocols}"
     resalehub_gateway resalehub_drivers resalehub_commands resalehub)
 endif()
+
+# Of the copies of an inline function, such as std::string::append, the linker keeps the first. So
+# the better optimised libraries are also named before the other code. That saves 4 % of a purchase,
+# and about half of the time of the Catch2 tests.
+function(link_first libraries)
+  list(TRANSFORM libraries REPLACE ".+" "$<TARGET_FILE:resalehub_\\0>")
+  foreach(target IN LISTS ARGN)
+    target_link_options(${target} PRIVATE ${libraries})
+  endforeach()
+endfunction()
+link_first("base;runtime;entity;storage;routing;server;cluster;search" resalehub)
 
 # -- tests and benchmarks -----------------------------------------------------------------------------
 add_subdirectory(tests)
 add_subdirectory(bench)
+link_first("base;storage" storage_test)
+link_first("base;entity;actors" actors_test)
+link_first("base;runtime;entity;storage;placement" placement_test)
+link_first("base;runtime;entity;storage;search;actors" search_test)
+link_first("base;runtime;entity;storage;cluster;search;placement;actors"
+  runtime_test cluster_test gateway_test simulation simulated_cluster_test fault_matrix_test)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   share_header("catch2/catch.hpp;actors/entity/typed_entity.hpp" runtime_test
-    actors_test cluster_test placement_test kit_test fault_matrix_test simulated_cluster_test)
+    cluster_test placement_test kit_test fault_matrix_test simulated_cluster_test)
+  share_header("tests/support/every_entity.hpp;${rules_headers};actors/trade/order.hpp" actors_test)
   share_header("catch2/catch.hpp;tests/support/gateway_fixture.hpp" gateway_test)
-  target_precompile_headers(simulation_breakable REUSE_FROM resalehub_actors)
+  foreach(target IN ITEMS simulation_breakable resalehub_simulated_cluster resalehub_kit)
+    target_precompile_headers(${target} REUSE_FROM resalehub_actors)
+  endforeach()
 endif()
 
 # The debug build compiles each source by itself, so that it rebuilds quickly after an edit.

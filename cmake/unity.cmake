@@ -1,21 +1,23 @@
 # Unity builds: the sources of a target that lie in the same folder are compiled as one file. Most
 # of the compiler's time goes into templates of Asio, CAF and the standard library, which it then
-# instantiates once per folder. So two sources in a folder must not use the same file-local name.
+# instantiates once per folder. So two sources in a unit must not use the same file-local name.
 
 # These folders are one unit together with their subfolders.
 set(whole_folders
-  "base|actors/runtime|actors/trade|app|tests/gateway/api|tests/simulation/workloads")
+  "base|actors/runtime|actors/trade|app|tests/simulation/workloads")
 # These folders are too small for units of their own, and share one in each target.
 set(small_folders "actors(/market|/promotion|/shipping)?|gateway(/api/(market|promotion|shared))?")
-# Each of these folders is split into two units, so that a rebuild after an edit is quick.
-set(large_folders "gateway/api/(accounts|catalog|trade)")
-# For the same reason, the sources whose paths begin like this are a unit of their own.
+# The sources whose paths begin like this are a unit of their own, so that a rebuild is quick.
 set(large_subjects "actors/trade/order")
+# Tests instantiate the same fixtures and entities in each unit, so they have fewer. A source
+# belongs to the first of these units whose pattern it matches.
+set(actors_test_units "trade=/trade/" "money=/(money|accounting|shipping|promotion)/"
+  "people=/(accounts|community|staff)/" "rest=.")
+set(gateway_test_units "gateway=.")
 
 function(compile_folders_as_units target)
   get_target_property(sources ${target} SOURCES)
   get_target_property(base ${target} SOURCE_DIR)
-  set(turn 0)
   foreach(source IN LISTS sources)
     cmake_path(ABSOLUTE_PATH source BASE_DIRECTORY ${base} NORMALIZE)
     get_source_file_property(own_group ${source} TARGET_DIRECTORY ${target} UNITY_GROUP)
@@ -27,12 +29,18 @@ function(compile_folders_as_units target)
     string(REGEX REPLACE "^(${whole_folders})/.*" "\\1" folder "${folder}")
     string(REGEX REPLACE "^(${small_folders})$" small folder "${folder}")
     cmake_path(GET folder FILENAME group)
-    if(folder MATCHES "^(${large_folders})$")
-      math(EXPR turn "1 - ${turn}")
-      string(APPEND group ${turn})
-    elseif(source MATCHES "/(${large_subjects})[^/]*$")
+    if(source MATCHES "/(${large_subjects})[^/]*$")
       cmake_path(GET CMAKE_MATCH_1 FILENAME group)
     endif()
+    cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${CMAKE_SOURCE_DIR} OUTPUT_VARIABLE path)
+    foreach(unit IN LISTS ${target}_units)
+      string(REGEX MATCH "^([a-z]+)=(.+)" unit "${unit}")
+      set(name ${CMAKE_MATCH_1})
+      if(path MATCHES "${CMAKE_MATCH_2}")
+        set(group ${name})
+        break()
+      endif()
+    endforeach()
     set_source_files_properties(${source} TARGET_DIRECTORY ${target}
                                 PROPERTIES UNITY_GROUP ${group})
   endforeach()
