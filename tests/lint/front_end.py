@@ -11,11 +11,7 @@ import subprocess
 import sys
 
 import units
-
-
-def header_of(unit):
-    """Returns the precompiled header that the unit uses or makes, or None."""
-    return next((word for word in unit.command if word.endswith("/cmake_pch.hxx")), None)
+from units import header_of
 
 
 def list_inputs(file):

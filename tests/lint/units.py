@@ -41,6 +41,11 @@ def read_units(build):
     return units
 
 
+def header_of(unit):
+    """Returns the precompiled header that the unit uses or makes, or None."""
+    return next((word for word in unit.command if word.endswith("/cmake_pch.hxx")), None)
+
+
 def prerequisites(rule):
     """Returns the files after the colon of a make rule, as a compiler writes it."""
     words = re.findall(r"(?:\\.|[^\s\\])+", rule.partition(": ")[2])
