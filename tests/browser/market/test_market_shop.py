@@ -14,6 +14,10 @@ AXE = (ROOT / "web" / "node_modules" / "axe-core" / "axe.min.js").read_text(enco
 MARKUP = "<img src=x onerror=alert(1)>"
 FEES = [{"payer": "seller", "percent_bp": 1000},
         {"payer": "buyer", "percent_bp": 500, "fixed": 70, "currency": "EUR"}]
+# The shop's first timer of five seconds loads further texts and pages.
+HOLD_BACKGROUND_LOADING = """const setTimer = setTimeout;
+window.setTimeout = (run, ms, ...rest) => ms === 5000 && !window.loadInBackground
+  ? void (window.loadInBackground = run) : setTimer(run, ms, ...rest);"""
 
 
 @pytest.fixture
@@ -153,6 +157,7 @@ def test_a_field_that_became_required_appears_in_an_open_form(browse, node, mark
     categories = preset("bicycles")
     change_market(node, categories=categories)
     page = browse(market.seller())
+    page.add_init_script(HOLD_BACKGROUND_LOADING)
     page.goto("/sell/new")
     page.get_by_role("textbox", name="Title").fill("Red racer")
     choose(page, "Category", "Road bikes")
@@ -165,6 +170,7 @@ def test_a_field_that_became_required_appears_in_an_open_form(browse, node, mark
     expect(serial).to_have_attribute("aria-invalid", "true")
     serial.fill("WTU 123")
     serial.blur()
+    page.evaluate("loadInBackground()")  # new texts must not bring the error back
     page.get_by_role("button", name="Put it up for sale").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Red racer")
 

@@ -78,8 +78,9 @@ export function Form({
   const [isPending, setPending] = useState(false);
   const sendSignedIn = useAfterSignIn(`send ${draft}`, () => form.current?.requestSubmit());
   const errors = error instanceof Problem ? error.errors : [];
-  // React Aria marks corrected fields as invalid again whenever it gets a new object.
-  const fieldProblems = useMemo(() => problemsByField(t, errors), [t, error]);
+  // React Aria marks corrected fields as invalid again whenever it gets a new object. So this does not follow `t`,
+  // which changes when further texts load in the background.
+  const fieldProblems = useMemo(() => problemsByField(t, errors), [error]);
 
   useEffect(() => {
     if (error) form.current?.querySelector<HTMLElement>('[data-invalid] :is(input, textarea, button)')?.focus();
