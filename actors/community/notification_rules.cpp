@@ -46,6 +46,7 @@ constexpr notification_rule rules[] = {
     {"order.cancelled", audience::counterparty, "orders", "/orders/{id}"},
     {"order.refund_requested", audience::seller, "payments", "/orders/{id}"},
     {"order.refund_delayed", audience::everybody, "payments", "/orders/{id}"},
+    {"order.cancelled_label_used", audience::seller, "payments", "/orders/{id}"},
     {"order.refunded_by_provider", audience::seller, "payments", "/orders/{id}"},
     {"order.refund_reversed", audience::seller, "payments", "/orders/{id}"},
     {"order.charged_back", audience::seller, "payments", "/orders/{id}"},
@@ -207,8 +208,9 @@ bool is_open_offer_step(std::string_view type) {
 }
 
 /// See `notice_fields::has_later_parts`.
-constexpr std::string_view types_with_later_parts[] = {
-    "order.return_shipped", "shipment.label_created", "refund.succeeded", "payout.cancelled"};
+constexpr std::string_view types_with_later_parts[] = {"order.cancelled", "order.return_shipped",
+                                                       "shipment.label_created", "refund.succeeded",
+                                                       "payout.cancelled"};
 
 void choose_wording(messaging::notice_values& shown, std::string_view type,
                     const event_subject& subject) {

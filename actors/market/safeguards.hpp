@@ -13,7 +13,7 @@ struct safeguard_settings {
 
   bool on = false;
   /// The most that the market advances to one person: labels and advertising that no earning
-  /// covers, and the provider's fees for orders that the person has cancelled.
+  /// covers, and the costs of orders that the person has cancelled or whose parcel came back.
   amount credit = 5000;
   /// The part of a seller's own postage above this amount bears the seller's fee.
   amount postage_without_fee = 2000;

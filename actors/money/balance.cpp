@@ -290,7 +290,7 @@ result<decision<event>> handle(const state& s, const use_credit& c, const contex
                    "debts, open labels or cancellations have used up the credit"};
   if (c.amount == 0) return decision<event>{};
   auto use = s.credit.value_or(credit_use{});
-  if (c.purpose == credit_purpose::cancellation) {
+  if (c.purpose == credit_purpose::cancellation || c.purpose == credit_purpose::unaccepted_parcel) {
     const auto earlier = ctx.now < use.cancellations_until ? use.cancellations : 0;
     use.cancellations = std::max<std::int64_t>(earlier + c.amount, 0);
     if (c.amount > 0) use.cancellations_until = ctx.now + cancellation_memory;

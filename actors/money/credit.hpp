@@ -14,8 +14,10 @@ enum class credit_purpose {
   label,         ///< needs room for the label's price, even if it reserves less
   refund,        ///< reserves the postage that the refund leaves unpaid
   cancellation,  ///< is possible while any credit is left, and counts for `cancellation_memory`
+  /// The label of a parcel that a buyer has not accepted. It counts as long as a cancellation.
+  unaccepted_parcel,
 };
-BOOST_DESCRIBE_ENUM(credit_purpose, label, refund, cancellation)
+BOOST_DESCRIBE_ENUM(credit_purpose, label, refund, cancellation, unaccepted_parcel)
 
 inline constexpr milliseconds cancellation_memory = std::chrono::days{90};
 

@@ -210,6 +210,10 @@ problem credit_problem(credit_step step) {
 refusal handle(draft& d, const receive_answer& c) {
   const auto asked = take_credit_answer(d, c);
   if (!asked || asked->step == credit_step::refund) return {};
+  if (asked->step == credit_step::unaccepted_parcel) {
+    if (assign_unaccepted_parcel(d, !c.refused)) refund_undelivered_items(d);
+    return {};
+  }
   const auto why = c.refused ? refusal{credit_problem(asked->step)} : take_waiting_step(d, *asked);
   const auto& by = asked->step == credit_step::label ? d.s.details.seller : d.s.details.buyer;
   for (const auto& request : asked->waiting) {

@@ -466,7 +466,7 @@ using event =
                  money_moved, ended_by_chargeback, sale_restored, claim_changed, inquiry_opened,
                  return_address_set, labels_changed, withdrawn, withdrawals_taken_up,
                  withdrawal_carried_out, adopted, parts_assigned, bundle_recounted, credit_changed,
-                 refund_delayed>;
+                 refund_delayed, cancelled_label_used>;
 RESALEHUB_DESCRIBE(parts_assigned, refund, parts)
 RESALEHUB_DESCRIBE(bundle_recounted, surcharges)
 RESALEHUB_DESCRIBE(adopted, id, past, first_version)

@@ -132,6 +132,7 @@ void apply_event(state& s, const sale_restored&) {
 }
 void apply_event(state& s, const claim_changed& e) { s.claim = e.claim; }
 void apply_event(state& s, const return_address_set& e) { s.return_address = e.to; }
+void apply_event(state&, const cancelled_label_used&) {}
 void apply_event(state& s, const bundle_recounted& e) { s.surcharges = e.surcharges; }
 void apply_event(state& s, const parts_assigned& e) {
   if (!s.parts_by_refund) s.parts_by_refund.emplace();
@@ -186,6 +187,8 @@ constexpr auto types = make_event_types<event_data>(
         {"order.returned", "The seller has the returned items."},
         {"order.return_incomplete", "The seller has received only some items of a return."},
         {"order.refund_delayed", "A part of a refund waits until the seller has credit again."},
+        {"order.cancelled_label_used",
+         "A label was used after it was cancelled. Only the seller, who pays it, gets this."},
         {"order.return_undelivered",
          "The parcel of a return has not reached the seller, so nothing is refunded."},
     },
@@ -261,7 +264,8 @@ money_data data_of_money(const state& s, const event& e, const event_data& order
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   if (!is_one_of<placed, advanced, fully_refunded, reminded, refund_requested, chargeback_opened,
-                 inquiry_opened, money_moved, withdrawn, withdrawal_carried_out, refund_delayed>(e))
+                 inquiry_opened, money_moved, withdrawn, withdrawal_carried_out, refund_delayed,
+                 cancelled_label_used>(e))
     return;
   const auto& entry = s.history.back();
   const auto name = "order." + std::string{name_of(entry.type)};
@@ -284,6 +288,10 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     data.amount = {delayed->amount, s.details.total.currency};
     data.by = role::system;
     feed.add(types["order.refund_delayed"], data, accounts);
+  } else if (const auto* used = std::get_if<cancelled_label_used>(&e)) {
+    data.amount = {used->price, s.details.total.currency};
+    data.by = role::system;
+    feed.add(types["order.cancelled_label_used"], data, std::vector{s.details.seller});
   } else if (const auto* declared = std::get_if<withdrawn>(&e)) {
     const auto shown = data_of_withdrawal(s, *declared, data);
     feed.add(withdrawal_types["order.withdrawn"], shown, accounts);

@@ -37,9 +37,11 @@ struct label_link {
   std::uint32_t attempts = 0;     ///< each but the latest has failed
   bool is_given_up = false;       ///< the shipment was asked to void the label
   bool is_followed = false;       ///< the items travel with this label, so its scans move the order
-  bool was_undelivered = false;   ///< the parcel has been lost or has come back
+  bool was_undelivered = false;   ///< the seller is excused: the parcel is lost or came back
   bool is_paid_by_buyer = false;  ///< of a return
   since_format<8, std::int64_t> price = {};  ///< empty: the order's delivery fee
+  /// The parcel has come back, and the buyer's credit has yet to decide who pays for its label.
+  since_format<8, bool> awaits_payer = {};
 
   bool is_used() const { return is_followed || shipment::is_scanned(reported.phase); }
   /// A label that was given up can be used until the carrier has voided it.
@@ -52,13 +54,13 @@ struct label_state {
   /// 0 is the label for the way to the buyer, and n that of the n-th approved return.
   std::map<std::uint32_t, label_link> links = {};
   bool is_sent_without_label = false;
-  std::int64_t withheld = 0;  ///< from the buyer's refunds, for return labels; in minor units
+  std::int64_t withheld = 0;  ///< from the buyer's refunds, for labels; in minor units
 };
 RESALEHUB_DESCRIBE(label_link, id, reported, attempts, is_given_up, is_followed, was_undelivered,
-                   is_paid_by_buyer, price)
+                   is_paid_by_buyer, price, awaits_payer)
 RESALEHUB_DESCRIBE(label_state, links, is_sent_without_label, withheld)
 
-// -- commands of people, and the event ------------------------------------------------------------
+// -- commands of people, and the events -----------------------------------------------------------
 
 struct label_body {
   user::address from;
@@ -75,7 +77,11 @@ RESALEHUB_DESCRIBE(request_label, body)
 struct labels_changed {
   label_state labels;
 };
+struct cancelled_label_used {  ///< Only announces that the seller pays this price.
+  std::int64_t price;
+};
 RESALEHUB_DESCRIBE(labels_changed, labels)
+RESALEHUB_DESCRIBE(cancelled_label_used, price)
 
 // -- view -----------------------------------------------------------------------------------------
 
@@ -88,7 +94,7 @@ struct labels_view {
   money price;  ///< of the label to the buyer: the delivery fee
   std::optional<label_view> outbound = {};
   std::optional<label_view> return_ = {};  ///< of the latest return
-  money withheld;                          ///< from the buyer's refunds, for return labels
+  money withheld;                          ///< from the buyer's refunds, for labels
   /// The postage paid from the earning, and from the seller's balance. Hidden from the buyer.
   std::optional<money> postage = {};
   std::optional<money> from_balance = {};

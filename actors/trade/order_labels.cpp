@@ -51,6 +51,10 @@ const label_link* followed_label(const state& s) {
   return link != nullptr && link->is_followed && s.disputes.empty() ? link : nullptr;
 }
 
+bool ends_if_parcel_comes_back(const state& s) {
+  return followed_label(s) != nullptr && (s.phase == phase::shipped || s.phase == phase::delivered);
+}
+
 bool is_label_needed(const state& s, std::uint32_t number) {
   if (number == outbound_label) return awaits_seller(s) && !was_sent(s);
   return s.phase == phase::returning && number == return_label_number(s);
@@ -166,10 +170,9 @@ bool has_unscanned_label(const state& s) { return is_label_waiting(find_label(s,
 
 bool has_return_label(const state& s) { return !may_buy_label(find_return_label(s)); }
 
-bool has_unvoided_label(const state& s) {
-  return s.labels && std::ranges::any_of(s.labels->links, [](const auto& one) {
-           return !one.second.is_paid_by_buyer && one.second.may_cost() && !one.second.is_used();
-         });
+bool awaits_label_payer(const state& s) {
+  const auto* link = find_label(s, outbound_label);
+  return link != nullptr && link->awaits_payer.has_value();
 }
 
 bool is_return_undelivered(const state& s) {
@@ -247,14 +250,23 @@ bool follow_shipment(draft& d, const report_shipment& report) {
   if (found == links.end() || report.version <= found->second.reported.version) return false;
   const auto number = found->first;
   auto link = found->second;
+  const bool was_used = link.is_used();
   link.reported = report;
   const bool has_come_back = report.phase == shipment::phase::returned;
-  link.was_undelivered |= has_come_back || report.phase == shipment::phase::lost;
+  // The sender chooses the address to which a parcel comes back, so that way is carriage, too.
+  const bool is_way_back_free = !d.s.details.terms.safeguards;
+  link.was_undelivered |= has_come_back ? is_way_back_free : report.phase == shipment::phase::lost;
   if (report.phase == shipment::phase::delivered && d.s.phase != phase::cancelled)
     link.was_undelivered = false;
   const bool has_left = shipment::is_scanned(report.phase) && is_label_needed(d.s, number);
   link.is_followed |= has_left;
+  if (has_come_back && number == outbound_label && link.is_followed && !link.was_undelivered)
+    link.awaits_payer = true;
   store_label(d, number, link);
+  const bool is_excused = number == outbound_label && link.was_undelivered;
+  if (!was_used && link.is_used() && !link.is_followed && !link.is_paid_by_buyer && !is_excused &&
+      d.ctx.format >= 8)
+    d.add(cancelled_label_used{price_of_label(d.s, link)});
 
   if (number != outbound_label) {
     if (has_left) {
@@ -273,10 +285,21 @@ bool follow_shipment(draft& d, const report_shipment& report) {
   if (followed_label(d.s) == nullptr) return false;
   if (report.phase == shipment::phase::delivered && d.s.phase == phase::shipped)
     take_parcel_step(d, phase::delivered, milestone::delivered);
-  if (!has_come_back || (d.s.phase != phase::shipped && d.s.phase != phase::delivered))
-    return false;
+  if (!has_come_back || link.awaits_payer || !ends_if_parcel_comes_back(d.s)) return false;
   end_undelivered(d);
   return true;
+}
+
+bool assign_unaccepted_parcel(draft& d, bool has_credit) {
+  auto link = d.s.labels.value().links.at(outbound_label);
+  const bool ends = ends_if_parcel_comes_back(d.s);
+  link.awaits_payer.reset();
+  link.is_paid_by_buyer = !has_credit && ends && refundable(d.s) >= price_of_label(d.s, link);
+  link.was_undelivered = has_credit || link.is_paid_by_buyer;
+  store_label(d, outbound_label, link);
+  d.who = role::saga;
+  if (ends) end_undelivered(d);
+  return ends;
 }
 
 void end_undelivered(draft& d) { take_parcel_step(d, phase::cancelled, milestone::cancelled); }
@@ -289,13 +312,24 @@ bool end_undelivered_return(draft& d) {
   return true;
 }
 
-std::int64_t withhold_return_postage(draft& d, std::int64_t amount) {
-  if (!d.s.labels) return amount;
+std::int64_t withholdable_part(const state& s, std::int64_t amount) {
+  if (!s.details.terms.safeguards || !s.labels) return amount;
+  auto left = refundable(s);
+  for (const auto& [number, link] : s.labels->links)
+    if (!link.is_paid_by_buyer && link.may_cost()) left -= price_of_label(s, link);
+  return std::min(std::max<std::int64_t>(left, 0), amount);
+}
+
+std::int64_t withhold_return_postage(draft& d, std::int64_t amount, refund_cause cause) {
+  const auto* outbound = find_label(d.s, outbound_label);
+  const bool pays_for_labels = cause == refund_cause::returned || cause == refund_cause::dispute ||
+                               (outbound != nullptr && outbound->is_paid_by_buyer);
+  if (!d.s.labels || !pays_for_labels) return amount;
   labels_changed e{*d.s.labels};
   auto owed = -e.labels.withheld;
   for (const auto& [number, link] : e.labels.links)
     if (link.is_paid_by_buyer && link.is_used()) owed += price_of_label(d.s, link);
-  const auto kept = std::min(owed, amount);
+  const auto kept = std::min(owed, withholdable_part(d.s, amount));
   if (kept <= 0) return amount;
   e.labels.withheld += kept;
   d.add(std::move(e));

@@ -17,8 +17,8 @@ bool is_parcel_lost(const state& s);
 bool has_unscanned_label(const state& s);
 /// Returns true if the latest return has a label that has not failed.
 bool has_return_label(const state& s);
-/// Returns true while a label that the seller would pay is neither used nor voided.
-bool has_unvoided_label(const state& s);
+/// Returns true if the parcel to the buyer has come back, and `assign_unaccepted_parcel` is due.
+bool awaits_label_payer(const state& s);
 /// Returns true if the return is not refunded at its deadline, because its label has not arrived.
 bool is_return_undelivered(const state& s);
 
@@ -36,13 +36,19 @@ refusal handle(draft& d, const request_return_label& c);
 /// Takes the report of the shipment `d.ctx.caller`, and moves the order with its scans. Returns
 /// true if the parcel has come back: the order is then cancelled, and the caller refunds it.
 bool follow_shipment(draft& d, const report_shipment& report);
+/// Decides who pays the label of a parcel that has come back: the market if the buyer has credit,
+/// else the buyer if the refund covers it, else the seller. Returns the same as `follow_shipment`.
+bool assign_unaccepted_parcel(draft& d, bool has_credit);
 /// Cancels the order because its parcel is lost. The caller refunds it.
 void end_undelivered(draft& d);
 /// Ends the return without a refund and returns true, if `is_return_undelivered`.
 bool end_undelivered_return(draft& d);
 
-/// Keeps what the buyer owes for return labels from a refund of `amount`, and returns the rest.
-std::int64_t withhold_return_postage(draft& d, std::int64_t amount);
+/// Returns how much of a refund of `amount` can pay for the buyer's labels. With the safeguards,
+/// that leaves out the money that pays for the seller's labels, or one postage would pay for both.
+std::int64_t withholdable_part(const state& s, std::int64_t amount);
+/// Keeps what the buyer owes for labels from a refund of `amount`, and returns the rest.
+std::int64_t withhold_return_postage(draft& d, std::int64_t amount, refund_cause cause);
 /// Completes every decision that has events. It voids the labels that are no longer needed, and
 /// tells a shipment that its parcel was received.
 void update_labels(const state& before, draft& d);

@@ -92,8 +92,7 @@ std::int64_t unpaid_refunds(const state& s) {
 void refund_amount(draft& d, std::int64_t amount, refund_cause cause) {
   if (amount <= 0) return;
   start_counting_parts(d);
-  if (cause == refund_cause::returned || cause == refund_cause::dispute)
-    amount = withhold_return_postage(d, amount);
+  amount = withhold_return_postage(d, amount, cause);
   if (amount == 0) return;
   auto entry = refund_entry(d, amount, cause);
   entry.refund_id = d.ctx.make_id<refund_id>(d.s.id.slot, d.s.version);

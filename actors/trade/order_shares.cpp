@@ -151,15 +151,24 @@ void take_postage(ledger::sale_shares& shares, const state& s) {
     shares.postage += covered + debt;
     shares.postage_debt += debt;
   };
+  const auto hold = [&](std::int64_t fee) {
+    const auto held = std::min(fee, shares.earning);
+    shares.postage_held += held;
+    shares.earning -= held;
+  };
   const auto outbound = labels.links.find(0);
   if (outbound != labels.links.end() && outbound->second.is_used()) {
     pay(outbound->second, !outbound->second.was_undelivered);
   } else if (!labels.is_sent_without_label) {
-    shares.postage_held = std::min(s.details.delivery_fee, shares.earning);
-    shares.earning -= shares.postage_held;
+    hold(s.details.delivery_fee);
   }
   for (const auto& [number, link] : labels.links)
     if (number > 0 && link.is_used() && !link.is_paid_by_buyer) pay(link, true);
+  // A cancelled label works until the carrier has voided it, which may be after the payout.
+  for (const auto& [number, link] : labels.links)
+    if (s.details.terms.safeguards && link.is_given_up && link.may_cost() && !link.is_used() &&
+        (number > 0 ? !link.is_paid_by_buyer : labels.is_sent_without_label))
+      hold(link.price.value_or(s.details.delivery_fee));
   shares.paid += withheld_postage(s);
   shares.postage += withheld_postage(s);
 }

@@ -66,8 +66,6 @@ earning::order_stage stage_of(const state& s) {
   if (s.reported.is_chargeback_open || s.reported.is_under_inquiry || pending_refunds(s) > 0)
     return contested;
   if (s.phase == phase::received && s.details.terms.holds_until_completed) return open;
-  if (s.phase == phase::completed && s.details.terms.safeguards && has_unvoided_label(s))
-    return open;
   if (awaits_seller(s) || s.phase == phase::shipped || s.phase == phase::delivered) return open;
   const bool is_kept =
       s.phase == phase::received || s.phase == phase::completed || s.phase == phase::closed;

@@ -11,7 +11,7 @@
 
 namespace resalehub::order {
 
-BOOST_DEFINE_ENUM_CLASS(credit_step, refund, label, return_label, cancel)
+BOOST_DEFINE_ENUM_CLASS(credit_step, refund, label, return_label, cancel, unaccepted_parcel)
 
 struct credit_request {
   std::uint64_t number;  ///< the tag of its delivery

@@ -162,9 +162,9 @@ const char* safeguard_against(const state& s, role who, std::string_view action_
   if (action_name == action<request_return_label> && who == role::buyer &&
       s.phase == phase::returning && s.details.label && does_buyer_pay_return(s) &&
       !has_bug(bug::return_labels_on_credit) && !has_return_label(s) &&
-      refund_for_items(s, s.latest_return.value().items) <
+      withholdable_part(s, refund_for_items(s, s.latest_return.value().items)) <
           unpaid_return_labels(s) + price_of_return_label(s))
-    return "the refund would not pay for a label, so send the items back in another way";
+    return "the refund for the items would not pay for a label, so send them back in another way";
   return nullptr;
 }
 
@@ -192,7 +192,8 @@ std::optional<credit_request> take_credit_answer(draft& d, const receive_answer&
   auto credit = credit_of(d.s);
   auto asked = std::exchange(credit.asked, std::nullopt);
   if (!asked || c.tag != std::to_string(asked->number)) return std::nullopt;
-  if (!c.refused && asked->step != credit_step::cancel)
+  if (!c.refused && asked->step != credit_step::cancel &&
+      asked->step != credit_step::unaccepted_parcel)
     (asked->is_for_buyer ? credit.of_buyer : credit.of_seller) += asked->amount;
   if (c.refused && asked->step == credit_step::refund) {
     credit.is_refused = true;
@@ -240,6 +241,13 @@ std::int64_t refunds_without_credit(const state& s) {
 void update_credit(const state& before, draft& d) {
   if (!d.s.labels && !d.s.credit) return;
   if (!d.s.details.terms.safeguards) return charge_seller(before, d, 0);
+  if (const auto price = d.s.details.delivery_fee; awaits_label_payer(d.s) && !credit_of(d.s).asked)
+    start_request(d,
+                  {.number = 0,
+                   .step = credit_step::unaccepted_parcel,
+                   .is_for_buyer = true,
+                   .amount = price},
+                  credit_purpose::unaccepted_parcel, price);
   auto credit = credit_of(d.s);
   const auto at_risk = postage_at_risk(d.s);
   // A request has counted on what is reserved, so that stays until its answer.

@@ -2,9 +2,10 @@
 /// Keeps what an order can cost the market within the credit of its seller and its buyer
 /// (docs/market/safeguards.md). It applies to orders whose terms have `safeguards`.
 ///
-/// A label, or a buyer's cancellation, waits for the answer of the payer's balance. A refund that
-/// would leave a label unpaid waits, too. If the seller has no credit for it, the buyer gets all
-/// but the postage, and the rest as soon as there is credit. Pure functions, any thread.
+/// A label, a buyer's cancellation and a parcel that has come back wait for the answer of the
+/// payer's balance. A refund that would leave a label unpaid waits, too. If the seller has no
+/// credit for it, the buyer gets all but the postage, and the rest as soon as there is credit. Pure
+/// functions, any thread.
 
 #include "actors/trade/order_draft.hpp"
 

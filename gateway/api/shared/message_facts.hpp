@@ -30,7 +30,7 @@ struct notice_facts {
   std::vector<notice_item> unsent_items = {};  ///< that the seller must still send
   std::optional<money> label_price = {};
   std::string postage_paid_by = {};    ///< "buyer" or "seller" for a return, otherwise "order"
-  std::optional<money> withheld = {};  ///< from the buyer's refunds, for return labels
+  std::optional<money> withheld = {};  ///< from the buyer's refunds, for labels
 };
 
 /// Calls `done` once, on any thread, with the facts of each notice of the message.

@@ -879,6 +879,7 @@ TEST_CASE("golden bytes of order events decode", "[order]") {
        parts_assigned{nth<refund_id>(1), {{{1, 2}}, 3, 4, {{2, 5}}}},
        bundle_recounted{{{1, 50}}},
        refund_delayed{490},
+       cancelled_label_used{490},
        credit_changed{{1,
                        2,
                        {nth<refund_id>(1)},

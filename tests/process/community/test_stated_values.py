@@ -4,7 +4,7 @@ import datetime
 
 from harness.market import change_market
 from harness.notified import StatedValues
-from harness.parcels import RECIPIENT, SENDER
+from harness.parcels import RECIPIENT, SENDER, keep_label_usable
 from harness.payouts import balance, choose_bank, onboard, pay_out, payouts, wait_for
 from harness.sellers import BUSINESS, KINDS_ON, declare
 from harness.shims import ShiftedClock
@@ -131,8 +131,9 @@ class Story:
         return scans
 
     def ship_with_label(self):
-        self.send_with_label(self.sam, "label", "outbound", SENDER)
+        scans = self.send_with_label(self.sam, "label", "outbound", SENDER)
         self.expect(self.sam, "shipment.label_created", label_price=self.posted("postage"))
+        return scans
 
     def ask_for_return(self, **body):
         self.act(self.bea, "request-return", {"reason": "Too small."} | body)
@@ -214,6 +215,31 @@ def refund_that_waits_for_credit(s):
         s.expect(person, "order.refund_delayed", amount=waiting)
     change_market(s.node, safeguards={"on": False})
     s.people = []  # label_of_a_refunded_order compares the other values
+
+
+def parcel_that_comes_back_without_credit(s):
+    change_market(s.node, safeguards={"on": True, "staff_second_factor": False})
+    s.buy(delivery=LABEL)
+    scans = s.ship_with_label()
+    change_market(s.node, safeguards={"on": True, "staff_second_factor": False, "credit": 0})
+    s.operator.post(scans, {"kind": "returned_to_sender"}).expect(200)
+    wait_for(lambda: s.order()["status"], "cancelled")
+    s.expect_refund()
+    paid = s.payment()["captured"]
+    for person in s.people:
+        s.expect(person, "order.cancelled", amount=paid, withheld=s.posted("postage"))
+    change_market(s.node, safeguards={"on": False})
+
+
+def cancelled_label_that_is_used(s):
+    s.buy(delivery=LABEL)
+    s.act(s.sam, "label", SENDER)
+    parcel = keep_label_usable(s.sam, s.path)
+    s.act(s.sam, "ship", {"carrier": "UPS"})
+    s.operator.post(f"{parcel}/scans", {"kind": "accepted"}).expect(200)
+    wait_for(lambda: s.order()["labels"]["outbound"]["status"], "in_transit")
+    s.expect(s.sam, "shipment.label_created", label_price=s.posted("postage"))
+    s.expect(s.sam, "order.cancelled_label_used", amount=s.posted("postage"))
 
 
 def label_and_a_refund_at_the_provider(s):
@@ -496,6 +522,8 @@ STORIES = [
     partial_withdrawal,
     label_of_a_refunded_order,
     refund_that_waits_for_credit,
+    parcel_that_comes_back_without_credit,
+    cancelled_label_that_is_used,
     label_and_a_refund_at_the_provider,
     label_and_a_chargeback,
     return_that_comes_back,

@@ -16,6 +16,17 @@ def points_near(person, address=RECIPIENT):
     return person.api.get(f"/v1/pickup-points?{urllib.parse.urlencode(query)}")
 
 
+def keep_label_usable(seller, order_path):
+    """Lets the carrier delay voiding the order's label. Returns its path in the sandbox."""
+    def label():
+        return seller.api.get(order_path).expect(200)["labels"]["outbound"]
+
+    wait_until(lambda: label()["status"] == "ready", "the label is ready")
+    parcel = f"/sandbox/shipments/{label()['shipment_id']}"
+    seller.market.operator().put(f"{parcel}/behaviour", {"behaviour": "cancels_later"}).expect(200)
+    return parcel
+
+
 class Parcel:
     def __init__(self, seller, buyer, to=RECIPIENT, point=None):
         self.seller, self.buyer = seller, buyer

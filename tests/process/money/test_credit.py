@@ -8,7 +8,7 @@ import pytest
 from harness.advertising import advertise
 from harness.market import change_market
 from harness.node import Node
-from harness.parcels import SENDER
+from harness.parcels import SENDER, keep_label_usable
 from harness.payouts import balance, earn, wait_for
 from harness.sellers import BUSINESS, KINDS_ON, declare
 from harness.story import euros
@@ -98,6 +98,14 @@ def test_a_return_label_that_the_refund_cannot_pay_is_not_sold(business, buyer):
     assert "would not pay for a label" in refused["detail"]
 
 
+@pytest.mark.parametrize("price, is_sold", [(489, False), (490, True)])
+def test_one_postage_does_not_pay_for_both_ways(business, buyer, price, is_sold):
+    listing = sell_parcel(business, price, "small")
+    deal = Deal(business, buyer, (listing, 1)).post("accepted", "delivered")
+    deal.act(buyer, "withdraw", {}).expect(200)
+    assert deal.act(buyer, "return-label").status == (200 if is_sold else 409)
+
+
 def test_a_return_label_fits_what_goes_back(business, buyer):
     listing = sell_parcel(business, 2000, "small")
     deal = Deal(business, buyer, (listing, 12)).post("accepted", "delivered")
@@ -178,3 +186,46 @@ def test_a_withdrawal_from_unsent_pieces_counts_the_bundle_again(business, buyer
     refused = deal.act(buyer, "withdraw", {"lines": [deal.line(cheap, 4)]})
     assert refused.expect_problem(409, "invalid_transition")["meta"]["reason"] == "bundle_discount"
     assert deal.act(buyer, "withdraw", {}).expect(200)["status"] == "cancelled"
+
+
+@pytest.mark.parametrize("price", [0, 1000])
+def test_parcels_that_come_back_use_up_the_buyers_credit(seller, buyer, price):
+    listing = sell_parcel(seller, price)
+    for withheld in 0, 0, 0, 1490:
+        deal = Deal(seller, buyer, (listing, 1)).post("accepted")
+        deal.scan("outbound", "returned_to_sender")
+        deal.wait_for("cancelled")
+        deal.wait_for_refunds(price + 1490 - withheld)
+        assert deal.read()["labels"]["withheld"] == euros(withheld)
+    wait_for(lambda: balance(seller), (0, 0, 0))
+
+    # After a refund, nothing is left to withhold.
+    deal = Deal(seller, buyer, (listing, 1)).post("accepted")
+    deal.refund().expect(201)
+    deal.wait_for_refunds(price + 1490)
+    deal.scan("outbound", "returned_to_sender")
+    wait_for(lambda: deal.read()["labels"]["outbound"]["status"], "returned")
+    assert sum(amount for _, amount, _ in deal.movements()) == -1490
+
+
+def test_the_price_of_a_cancelled_label_is_held_until_the_label_is_void(seller, buyer):
+    listing = sell_parcel(seller, 1000)
+
+    def complete(deal):
+        deal.act(seller, "ship", {"carrier": "UPS"}).expect(200)
+        deal.act(buyer, "confirm-receipt").expect(200)
+        deal.act(buyer, "waive-return").expect(200)
+
+    used = Deal(seller, buyer, (listing, 1))
+    used.act(seller, "label", SENDER).expect(200)
+    keep_label_usable(seller, used.path)
+    complete(used)
+    wait_for(lambda: balance(seller), (0, 0, 900))
+    used.scan("outbound", "accepted")
+    wait_for(lambda: used.read()["labels"]["outbound"]["status"], "in_transit")
+    assert used.read()["earning"] == euros(900)
+
+    voided = Deal(seller, buyer, (listing, 1))
+    voided.act(seller, "label", SENDER).expect(200)
+    complete(voided)
+    wait_for(lambda: balance(seller), (0, 0, 900 + 900 + 1490))

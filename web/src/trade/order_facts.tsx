@@ -59,6 +59,10 @@ export function OrderTotals({ order, isSeller }: { order: Order; isSeller: boole
       {labels?.waiting_refund && (
         <p className="fee-explanation">{t.labels.waitingRefund({ amount: formatMoney(labels.waiting_refund) })}</p>
       )}
+      {!isSeller &&
+        order.status === 'cancelled' &&
+        labels?.outbound?.status === 'returned' &&
+        labels.withheld.amount > 0 && <p className="fee-explanation">{t.labels.unaccepted}</p>}
       {hasFee && !isFeeApart && <p className="fee-explanation">{t.fees.explained}</p>}
     </>
   );

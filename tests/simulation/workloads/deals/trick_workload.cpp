@@ -1,8 +1,9 @@
 // The workload "tricks": a buyer and a seller work together against a market with the safeguards.
-// They buy cheap and dear items with labels, bundle discounts and the market's coupon, and then
-// take any action that an order or a dispute allows. Each seed gives the actions its own weights,
-// and in half of the seeds the two always make the same kind of deal. So they repeat some ways
-// often enough to add up a trick.
+// They advertise and buy cheap and dear items with offers, labels, bundle discounts and the
+// market's coupon, and then take any action that an order or a dispute allows. Each seed gives the
+// actions its own weights, and in half of the seeds the two always make the same kind of deal. So
+// they repeat some ways often enough to add up a trick. After the last payout, they use every
+// cancelled label that still works.
 //
 // Their joint gain is the money that they have got or are owed, plus the price of the parcels that
 // the carrier has carried, less what they have paid. The goods stay with one of the two. The gain
@@ -15,8 +16,10 @@
 #include "actors/market/delivery_table.hpp"
 #include "actors/money/payout_account.hpp"
 #include "actors/ports/sandbox_payout.hpp"
+#include "actors/promotion/campaign.hpp"
 #include "actors/shipping/shipment.hpp"
 #include "actors/trade/checkout.hpp"
+#include "actors/trade/offer.hpp"
 #include "base/json.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/deals/parcel_labels.hpp"
@@ -42,6 +45,12 @@ class trick_workload final : public client_workload {
                  step(coupon::derive_id(coupon_.rules.code.value, {}), operator_caller,
                       coupon::create{coupon_.rules})};
     for (int n = 0; n < 3; ++n) add_listing(setup);
+    const campaign::create advertised{
+        {{quotes_.front().listing_id}, money{click_price, francs_}, money{100'000, francs_}},
+        {money{1, francs_}, 100'000}};
+    if (advertises_)
+      setup.insert(setup.end(), {step(campaign_, seller_, advertised),
+                                 step(campaign_, seller_, campaign::start{})});
     play(
         setup, [this] { client_workload::start(); }, setup_retries);
   }
@@ -50,12 +59,16 @@ class trick_workload final : public client_workload {
     check_eventually("tricks", 2 * delivery_limit_ns, [this] {
       advance_clocks(std::chrono::minutes{5});
       cluster_.run_for(2 * second_ns);
-      return audit(read_market_facts()->facts());
+      const auto read = read_market_facts();
+      if (auto open = find_open_work(read->facts()); !open.empty()) return open;
+      if (post_cancelled_labels(read->facts())) return std::string{"labels are on their way"};
+      return audit(read->facts());
     });
   }
 
  private:
   static constexpr std::size_t usual_weight = 12;
+  static constexpr std::int64_t click_price = 200;
   using script = std::deque<resalehub::request_envelope>;
 
   bool one_in(std::uint64_t count) { return random_.below(count) == 0; }
@@ -129,11 +142,33 @@ class trick_workload final : public client_workload {
     wanted.delivery = checkout::update_body{.address = address_};
     wanted.sells_labels = true;
     wanted.complete = checkout::completion{"pm_card_visa", std::chrono::seconds{20}};
+    const auto steps = decide("offer", 5) == 0 ? agree_on_offer(wanted) : script{};
+    play(steps, [=, this] { check_out(client, wanted); });
+  }
+
+  /// Lowers the price of the first line, and drops the others.
+  script agree_on_offer(checkout::start& wanted) {
+    const auto listed = wanted.lines.front().listing;
+    if (listed.unit_price.amount == 0) return {};
+    const money agreed{random_.between(1, listed.unit_price.amount - 1), francs_};
+    const offer_id id{seller_.slot, derive_ulid(fresh_key())};
+    const std::chrono::seconds time{20};
+    wanted.lines.resize(1);
+    wanted.lines.front().listing.unit_price = agreed;
+    wanted.discounts.clear();
+    wanted.offer = id;
+    return {step(id, buyer_,
+                 offer::make{{agreed, wanted.lines.front().quantity}, listed, {time, time}}),
+            step(id, seller_, offer::accept{})};
+  }
+
+  void check_out(std::uint32_t client, const checkout::start& wanted) {
     send(step(checkout_id{buyer_.slot, derive_ulid(fresh_key())}, buyer_, wanted),
          [=, this](const client_response& response) {
            if (response && *response)
              orders_[client] =
                  decode_any_format<checkout::view>((*response)->bytes)->order_ids.at(0);
+           cluster_.counts()["tricks: offers bought"] += response && *response && wanted.offer;
            schedule_next(client);
          });
   }
@@ -143,6 +178,11 @@ class trick_workload final : public client_workload {
   /// Each client follows one order, mostly to its end.
   void act(std::uint32_t client) override {
     if (!orders_.contains(client) || one_in(60)) return buy(client);
+    if (advertises_ && one_in(20))
+      return play(
+          {step(campaign_, seller_, campaign::resume{}),
+           step(campaign_, buyer_, campaign::record{campaign::interaction::click, click_price})},
+          [=, this] { schedule_next(client); });
     const auto who = one_in(2) ? buyer_ : seller_;
     send(query_of<order::query>(orders_[client], who, order::read{}),
          [=, this](const client_response& read) {
@@ -166,13 +206,30 @@ class trick_workload final : public client_workload {
     for (const auto& label : {o.labels->return_, o.labels->outbound}) {
       using enum shipment::phase;
       if (!label || (label->status != ready && label->status != voiding)) continue;
+      if (keeps_labels_ && !one_in(8)) continue;
       const auto parcel = sandbox_carrier::derive_id(label->shipment_id);
-      return {step(parcel, gateway_caller, sandbox_carrier::play{accepted}),
-              step(parcel, gateway_caller,
-                   sandbox_carrier::play{one_in(10) ? returned_to_sender
-                                                    : carrier_port::scan_kind::delivered})};
+      return {
+          step(parcel, gateway_caller, sandbox_carrier::play{accepted}),
+          step(parcel, gateway_caller,
+               sandbox_carrier::play{decide("way", 8) == 0 ? returned_to_sender
+                                                           : carrier_port::scan_kind::delivered})};
     }
     return {};
+  }
+
+  /// Returns false if no label is left that the carrier has yet to void.
+  bool post_cancelled_labels(const verify::market_facts& facts) {
+    bool has_posted = false;
+    for (const auto& [id, one] : facts.entities) {
+      if (!is_theirs(id) || !shipment_id::has_same_kind(id) || one.audit.state.empty()) continue;
+      const auto s = unpack_trusted<shipment::state>(one.audit.state);
+      if (s.phase != shipment::phase::voiding) continue;
+      response_of(1, step(sandbox_carrier::derive_id(s.id), gateway_caller,
+                          sandbox_carrier::play{carrier_port::scan_kind::delivered}));
+      ++cluster_.counts()["tricks: labels used at the end"];
+      has_posted = true;
+    }
+    return has_posted;
   }
 
   std::optional<std::vector<order::chosen_line>> some_pieces(const order::view& o) {
@@ -269,31 +326,48 @@ class trick_workload final : public client_workload {
     return sums[provider] + sums[payment] + sums[payout] + std::max<std::int64_t>(sums[seller], 0);
   }
 
-  /// A parcel to the buyer that was lost or came back has brought them nothing.
+  /// A parcel that comes back counts, because its sender chooses where to. One to the buyer that
+  /// the carrier has lost does not: the two cannot cause that.
   static std::int64_t carriage_of(const order::state& s, const verify::market_facts& facts) {
     const auto table = simulated_delivery_table();
     std::int64_t sum = 0;
     const auto labels = s.labels.value_or(order::label_state{});
     for (const auto& [number, link] : labels.links) {
       const auto known = facts.entities.find(link.id);
-      if (known == facts.entities.end() || (number == 0 && link.was_undelivered)) continue;
+      if (known == facts.entities.end()) continue;
       const auto sent = unpack_trusted<shipment::state>(known->second.audit.state);
-      if (sent.scans.empty()) continue;
+      const bool was_lost = std::ranges::count(sent.past_troubles, shipment::trouble::lost) > 0;
+      if (sent.scans.empty() || (number == 0 && was_lost && link.was_undelivered)) continue;
       const auto& size = *market::find_size(table, sent.details.terms.size);
       sum += market::find_price(table.zones.front(), size, sent.details.currency)->amount;
     }
     return sum;
   }
 
-  /// Returns what is still in progress, or reports a violation.
-  std::string audit(const verify::market_facts& facts) {
+  static std::string story_of(const order::state& s) {
+    auto story = to_text(s.id) + " of " + to_text(s.details.total) + ":";
+    for (const auto& entry : s.history) story += " " + std::string{resalehub::name_of(entry.type)};
+    return story + " " + to_json(s.labels.value());
+  }
+
+  std::string find_open_work(const verify::market_facts& facts) const {
     const auto found = verify::check_invariants(facts);
     for (const auto& one : found.violations)
       if (is_theirs(one.entities.front())) return to_json(one);
     for (const auto& one : found.in_flight)
       if (is_theirs(one.entities.front())) return to_json(one);
+    for (const auto& [id, one] : facts.entities)
+      if (is_theirs(id) && order_id::has_same_kind(id) && !one.audit.state.empty() &&
+          unpack_trusted<order::state>(one.audit.state).deadline)
+        return to_text(id) + " has not ended";
+    return {};
+  }
+
+  /// Returns what is still in progress, or reports a violation.
+  std::string audit(const verify::market_facts& facts) {
     auto gain = money_gained(facts);
     std::int64_t reserved = 0;
+    std::string stories;
     std::map<std::string, std::uint64_t> counts;
     for (const auto& [id, one] : facts.entities) {
       if (!is_theirs(id) || one.audit.state.empty()) continue;
@@ -302,10 +376,10 @@ class trick_workload final : public client_workload {
           reserved += s.credit->reserved;
       if (!order_id::has_same_kind(id)) continue;
       const auto s = unpack_trusted<order::state>(one.audit.state);
-      if (s.deadline) return to_text(id) + " has not ended";
       const auto credit = s.credit.value_or(order::credit_state{});
       reserved -= credit.of_seller + credit.of_buyer;
       gain += carriage_of(s, facts);
+      if (s.labels) stories += "\n" + story_of(s);
       ++counts["tricks: orders " + std::string{resalehub::name_of(s.phase)}];
       counts["tricks: refunds that wait for credit"] += credit.unsent.size();
       counts["tricks: bundles counted again"] += s.surcharges.has_value();
@@ -317,7 +391,7 @@ class trick_workload final : public client_workload {
     const auto limit = 2 * guards.credit.value + (has_coupon_ ? guards.coupon_budget.value : 0);
     if (gain > limit)
       report_violation("tricks", "a buyer and a seller have gained " + std::to_string(gain) +
-                                     ", more than " + std::to_string(limit));
+                                     ", more than " + std::to_string(limit) + stories);
     for (const auto& [name, count] : counts) cluster_.counts()[name] += count;
     cluster_.counts()["tricks: runs with a gain"] += gain > 0;
     return {};
@@ -326,6 +400,7 @@ class trick_workload final : public client_workload {
   const currency francs_ = *currency::from_text("CHF");
   const user_id seller_{derive_slot("tricks", "seller"), derive_ulid("tricks", "seller")};
   const user_id buyer_{derive_slot("tricks", "buyer"), derive_ulid("tricks", "buyer")};
+  const campaign_id campaign_{seller_.slot, derive_ulid("tricks", "campaign")};
   const user::address address_{.name = "Ann",
                                .line1 = "Marktgasse 2",
                                .postal_code = "3011",
@@ -336,6 +411,8 @@ class trick_workload final : public client_workload {
   const bool has_coupon_ = one_in(3);
   const bool takes_single_pieces_ = one_in(2);
   const bool has_slow_carrier_ = one_in(2);  ///< it voids no label
+  const bool keeps_labels_ = has_slow_carrier_ && one_in(3);
+  const bool advertises_ = one_in(6);
   const bool has_habits_ = one_in(2);
   std::map<std::string, std::uint64_t> habits_;
   std::map<std::string, std::size_t> weights_;
