@@ -250,9 +250,13 @@ void update_credit(const state& before, draft& d) {
                   credit_purpose::unaccepted_parcel, price);
   auto credit = credit_of(d.s);
   const auto at_risk = postage_at_risk(d.s);
-  // A request has counted on what is reserved, so that stays until its answer.
-  if (credit.asked) return charge_seller(before, d, 0);
-  charge_seller(before, d, release_excess(credit.of_seller, at_risk));
+  // A new debt spends its reservation, which would otherwise also cover a refund that waits.
+  const auto spent =
+      std::clamp<std::int64_t>(postage_debt_of(d.s) - postage_debt_of(before), 0, credit.of_seller);
+  credit.of_seller -= spent;
+  // A request has counted on the rest, so that stays until its answer.
+  charge_seller(before, d, spent + (credit.asked ? 0 : release_excess(credit.of_seller, at_risk)));
+  if (credit.asked) return store_credit(d, credit);
   if (const auto released = release_excess(credit.of_buyer, unpaid_return_labels(d.s)))
     d.add_effect(
         draw_on_credit(d.s.details.buyer, {.purpose = credit_purpose::label, .amount = -released}));

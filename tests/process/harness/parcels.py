@@ -16,10 +16,10 @@ def points_near(person, address=RECIPIENT):
     return person.api.get(f"/v1/pickup-points?{urllib.parse.urlencode(query)}")
 
 
-def keep_label_usable(seller, order_path):
+def keep_label_usable(seller, order_path, which="outbound"):
     """Lets the carrier delay voiding the order's label. Returns its path in the sandbox."""
     def label():
-        return seller.api.get(order_path).expect(200)["labels"]["outbound"]
+        return seller.api.get(order_path).expect(200)["labels"][which]
 
     wait_until(lambda: label()["status"] == "ready", "the label is ready")
     parcel = f"/sandbox/shipments/{label()['shipment_id']}"

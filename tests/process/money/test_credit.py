@@ -75,6 +75,25 @@ def test_refunds_of_many_parcels_at_once_stay_within_the_credit(market, clock, s
     assert delays_told() == 3
 
 
+def test_the_credit_for_a_return_label_does_not_also_cover_a_refund(market, seller, buyer):
+    listing = sell_parcel(seller, 0)
+    for _ in range(2):
+        Deal(seller, buyer, (listing, 1)).post("accepted").refund().expect(201)
+    wait_for(lambda: balance(seller), (0, 0, -2 * 1490))
+    deal = Deal(seller, buyer, (listing, 1)).post("accepted", "delivered")
+    deal.act(buyer, "request-return", {"reason": "Too small"}).expect(200)
+    deal.act(seller, "approve-return", {"address": SENDER, "postage_paid_by": "seller"}).expect(200)
+    deal.act(buyer, "return-label").expect(200)
+    parcel = keep_label_usable(seller, deal.path, "return")
+    deal.act(seller, "receive-return", {"restock": True}).expect(200)
+    wait_for(lambda: deal.read()["labels"]["waiting_refund"], euros(1490))
+
+    market.operator().post(f"{parcel}/scans", {"kind": "accepted"}).expect(200)
+    wait_for(lambda: deal.read()["labels"]["from_balance"] == euros(0), False)
+    assert deal.read()["labels"]["waiting_refund"] == euros(1490)
+    wait_for(lambda: balance(seller), (0, 0, -3 * 1490))
+
+
 def test_a_busy_seller_gets_labels_for_more_than_the_credit(seller, buyer):
     listing = sell_parcel(seller, 100)
     for _ in range(6):

@@ -346,7 +346,9 @@ class trick_workload final : public client_workload {
 
   static std::string story_of(const order::state& s) {
     auto story = to_text(s.id) + " of " + to_text(s.details.total) + ":";
-    for (const auto& entry : s.history) story += " " + std::string{resalehub::name_of(entry.type)};
+    for (const auto& entry : s.history)
+      story += " " + std::string{resalehub::name_of(entry.type)} +
+               (entry.amount ? " " + to_text(*entry.amount) : "");
     return story + " " + to_json(s.labels.value());
   }
 
