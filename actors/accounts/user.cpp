@@ -380,7 +380,7 @@ void apply_event(state& s, const session_opened& e) {
                            .refreshed_at = e.at,
                            .user_agent = e.client.user_agent,
                            .proved_at = e.is_proof ? e.at : instant{}};
-  if (s.sessions.size() > sessions_max) s.sessions.erase(s.sessions.begin());
+  if (s.sessions.size() > sessions_max) s.sessions.erase(session_to_replace(s));
   remember_device(s, e.client.device);
 }
 void apply_event(state& s, const session_refreshed& e) {

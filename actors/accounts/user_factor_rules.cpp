@@ -135,6 +135,15 @@ void apply_event(state& s, const factor_event& e) {
   visit_one([&](const auto& one) { apply_factor(s, one); }, e);
 }
 
+std::uint64_t session_to_replace(const state& s) {
+  const auto oldest = s.sessions.begin();
+  const auto last_proved = std::ranges::max_element(s.sessions, {}, [](const auto& one) {
+    return one.second.factor_proved_at.value_or(instant{});
+  });
+  const bool is_spared = oldest == last_proved && oldest->second.factor_proved_at.has_value();
+  return std::next(oldest, is_spared ? 1 : 0)->first;
+}
+
 void note_passkey_of_staff(const state& s, std::uint64_t session, const context& ctx,
                            decision<event>& d) {
   if (!s.access.privileges.roles.empty() && ctx.format >= prove_passkey::since_format)

@@ -12,4 +12,8 @@ void apply_event(state& s, const factor_event& e);
 void note_passkey_of_staff(const state& s, std::uint64_t session, const context& ctx,
                            decision<event>& d);
 
+/// Returns the oldest of several sessions, except the last one that has proved a factor: sign-ins
+/// with a stolen password must not end that.
+std::uint64_t session_to_replace(const state& s);
+
 }  // namespace resalehub::user

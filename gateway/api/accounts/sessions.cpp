@@ -17,6 +17,8 @@
 #include "gateway/auth/refresh_token.hpp"
 #include "gateway/auth/session_cookies.hpp"
 #include "gateway/routing/authentication.hpp"
+#include "gateway/routing/authorization.hpp"
+#include "gateway/routing/fresh_proof.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
@@ -222,6 +224,11 @@ handler_result end_session(request_context& context) {
   CO_TRY(state, co_await context.call(context.user(), user::read_session{number}));
   if (!state.alive || state.rights.is_api_key())
     co_return problem{code::not_found, "You have no session with this id."};
+  if (number != context.caller->session && requires_second_factor(context.services())) {
+    CO_TRY(account, co_await fetch_credentials(context, context.user()));
+    if (account.has_role && user::has_second_factor(account.sign_in) && !account.factor_proved_at)
+      co_return second_factor_problem();
+  }
   CO_TRY_VOID(co_await context.call(context.user(), user::end_session{number}));
   end_session_on_all_loops(context.services(), context.user(), number);
   auto out = no_content();
@@ -373,6 +380,7 @@ api_resource session_routes() {
            .summary = "Ends one of your sessions.",
            .description = "Its access token stops working, and its live connections are closed.",
            .handler = end_session,
+           .problems = {code::second_factor_required},
            .allows_suspended = true},
           {.at = {get, "/.well-known/jwks.json"},
            .summary = "Returns the public keys of access tokens.",

@@ -81,6 +81,16 @@ def test_the_password_and_the_mailbox_do_not_change_the_factor(market, admin):
     admin.api.delete(f"/v1/me/passkeys/{passkey.id}").expect_problem(403, "last_second_factor")
 
 
+def test_the_password_alone_does_not_end_the_session_with_the_factor(admin):
+    [own] = admin.api.get("/v1/auth/sessions").expect(200)["data"]
+    for _ in range(20):
+        thief = with_password(admin)
+    thief.delete(f"/v1/auth/sessions/{own['id']}").expect_problem(*NEEDS_FACTOR)
+    sessions = admin.api.get("/v1/auth/sessions").expect(200)["data"]
+    assert len(sessions) == 20 and sessions[-1]["id"] == own["id"]
+    admin.api.delete(f"/v1/auth/sessions/{sessions[0]['id']}").expect(204)
+
+
 def test_a_code_works_once_and_guessing_is_stopped(admin, clock):
     for code in app_code(admin.key, clock.now() + 30), admin.recovery_codes[0]:
         api = with_password(admin)
