@@ -201,7 +201,8 @@ refusal take_waiting_step(draft& d, const credit_request& granted) {
 /// The buyer does not learn whether the seller's credit or their own is used up.
 problem credit_problem(credit_step step) {
   const auto* detail = "the market sells no label for this return: send the items in another way";
-  if (step == credit_step::label) detail = "you owe too much for another label: ship without one";
+  if (step == credit_step::label)
+    detail = "debts or cancelled labels have used up your credit: ship without a label";
   if (step == credit_step::cancel)
     detail = "you have cancelled too much lately: ask the seller to cancel this order";
   return problem{code::credit_exhausted, detail}.with("reason", std::string{name_of(step)});

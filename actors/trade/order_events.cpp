@@ -297,6 +297,10 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     feed.add(withdrawal_types["order.withdrawn"], shown, accounts);
     feed.add(withdrawal_types["order.withdrawal_confirmed"], shown, std::vector{s.details.buyer});
   } else if (entry.amount) {
+    // `order.refund_delayed` has announced a remainder that waits for credit.
+    if (entry.cause == refund_cause::remainder && s.credit && s.credit->is_refused &&
+        s.credit->is_delay_announced)
+      return;
     feed.add(event_name<money_data>{name}, data_of_money(s, e, data), accounts);
   } else if (entry.type == milestone::return_approved) {
     feed.add(approval_types["order.return_approved"], data_of_approval(s, data), accounts);

@@ -98,6 +98,12 @@ refusal request_label_credit(draft& d, const command& c, credit_request request)
     TRY_VOID(handle(bought, request_return_label{}));
     price = price_of_return_label(d.s);
     request.is_for_buyer = does_buyer_pay_return(d.s);
+    if (!request.is_for_buyer) {
+      // The refund of the items takes away the earning that would pay for the labels.
+      const auto& items = d.s.latest_return.value().items;
+      refund_items(bought, items, refund_for_items(d.s, items), false, refund_cause::returned);
+      assign_refunded_parts(d.s, bought);
+    }
   }
   const auto credit = credit_of(d.s);
   request.amount =
@@ -117,14 +123,16 @@ void send_refund(draft& d, const history_entry& refund, std::int64_t amount) {
 }
 
 /// Sends the unsent refunds, less `missing`, which the oldest ones bear. When the payment reports a
-/// lowered refund, the order asks for the rest as a `remainder`, which then waits whole.
+/// lowered refund, the order asks for the rest as a `remainder`. Of that it sends at least the
+/// price of a label, so that a refund has few parts.
 void send_covered_refunds(draft& d, credit_state& credit, std::int64_t missing) {
   for (const auto& entry : d.s.history) {
     if (!entry.refund_id || !credit.unsent.contains(*entry.refund_id)) continue;
     const auto amount = entry.amount.value().amount;
     const auto lacking = std::clamp<std::int64_t>(missing, 0, amount);
     missing -= lacking;
-    if (lacking == amount || (lacking > 0 && entry.cause == refund_cause::remainder)) continue;
+    const auto part_min = entry.cause == refund_cause::remainder ? d.s.details.delivery_fee : 1;
+    if (lacking > 0 && amount - lacking < part_min) continue;
     send_refund(d, entry, amount - lacking);
     credit.unsent.erase(*entry.refund_id);
   }
@@ -202,7 +210,8 @@ std::optional<credit_request> take_credit_answer(draft& d, const receive_answer&
   }
   if (!c.refused && asked->step == credit_step::refund) credit.is_delay_announced = false;
   store_credit(d, credit);
-  const auto delayed = std::min(asked->amount, refunds_without_credit(d.s));
+  const auto delayed =
+      std::min(postage_at_risk(d.s) - credit.of_seller, refunds_without_credit(d.s));
   if (asked->step == credit_step::refund && delayed > 0 && !credit.is_delay_announced)
     d.add(refund_delayed{delayed});
   return asked;
@@ -241,7 +250,8 @@ std::int64_t refunds_without_credit(const state& s) {
 void update_credit(const state& before, draft& d) {
   if (!d.s.labels && !d.s.credit) return;
   if (!d.s.details.terms.safeguards) return charge_seller(before, d, 0);
-  if (const auto price = d.s.details.delivery_fee; awaits_label_payer(d.s) && !credit_of(d.s).asked)
+  const auto price = d.s.details.delivery_fee;
+  if (awaits_label_payer(d.s) && !credit_of(d.s).asked)
     start_request(d,
                   {.number = 0,
                    .step = credit_step::unaccepted_parcel,
@@ -265,10 +275,11 @@ void update_credit(const state& before, draft& d) {
   const bool must_ask = missing > 0 && !credit.unsent.empty() && !credit.is_refused;
   if (!must_ask) send_covered_refunds(d, credit, missing);
   store_credit(d, credit);
-  if (must_ask)
-    start_request(
-        d, {.number = 0, .step = credit_step::refund, .is_for_buyer = false, .amount = missing},
-        credit_purpose::refund, d.s.details.delivery_fee);
+  // It asks for one label at a time, because all of them may cost more than the whole credit.
+  if (const auto part = std::min(missing, price); must_ask)
+    start_request(d,
+                  {.number = 0, .step = credit_step::refund, .is_for_buyer = false, .amount = part},
+                  credit_purpose::refund, price);
 }
 
 void apply_event(state& s, const credit_changed& e) { s.credit = e.credit; }

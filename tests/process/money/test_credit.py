@@ -6,6 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from harness.advertising import advertise
+from harness.books import verify
 from harness.market import change_market
 from harness.node import Node
 from harness.parcels import SENDER, keep_label_usable
@@ -35,6 +36,12 @@ def business(market):
     person = market.seller()
     declare(person, BUSINESS)
     return person
+
+
+def pass_a_day(clock, seller):
+    clock.advance(86_400)
+    wait_for(lambda: seller.api.get("/v1/me").status, 401)
+    seller.use_session(seller.log_in()[0])
 
 
 def test_a_seller_in_debt_gets_no_further_label(seller, buyer):
@@ -68,22 +75,59 @@ def test_refunds_of_many_parcels_at_once_stay_within_the_credit(market, clock, s
     wait_for(lambda: balance(seller), (0, 0, -3 * 1490))
     market.operator().post_with_key("/admin/debts/write-off", {
         "seller_id": seller.id, "amount": euros(3 * 1490)}).expect(200)
-    clock.advance(86_400)
-    wait_for(lambda: seller.api.get("/v1/me").status, 401)
-    seller.use_session(seller.log_in()[0])
+    pass_a_day(clock, seller)
     wait_for(refunds, 6 * [(2490, 0)])
     assert delays_told() == 3
 
 
-def test_the_credit_for_a_return_label_does_not_also_cover_a_refund(market, seller, buyer):
-    listing = sell_parcel(seller, 0)
+def owe_two_labels(seller, buyer):
     for _ in range(2):
-        Deal(seller, buyer, (listing, 1)).post("accepted").refund().expect(201)
-    wait_for(lambda: balance(seller), (0, 0, -2 * 1490))
-    deal = Deal(seller, buyer, (listing, 1)).post("accepted", "delivered")
+        Deal(seller, buyer, (sell_parcel(seller, 0), 1)).post("accepted").refund().expect(201)
+    wait_for(lambda: balance(seller)[2], -2 * 1490)
+
+
+def start_free_return(seller, buyer, price):
+    deal = Deal(seller, buyer, (sell_parcel(seller, price), 1)).post("accepted", "delivered")
     deal.act(buyer, "request-return", {"reason": "Too small"}).expect(200)
     deal.act(seller, "approve-return", {"address": SENDER, "postage_paid_by": "seller"}).expect(200)
+    return deal
+
+
+def test_a_free_return_label_needs_credit_for_both_ways(seller, buyer):
+    owe_two_labels(seller, buyer)
+    deal = start_free_return(seller, buyer, 10_000)
+    deal.act(buyer, "return-label").expect_problem(409, "credit_exhausted")
+    deal.act(seller, "receive-return", {"restock": True}).expect(200)
+    deal.wait_for_refunds(11_490)
+
+
+def test_postage_above_the_whole_credit_is_refunded_label_by_label(
+        request, node, market, clock, seller, buyer):
+    deal = start_free_return(seller, buyer, 10_000)
     deal.act(buyer, "return-label").expect(200)
+    deal.scan("return", "accepted", "delivered")
+    deal.wait_for("return_shipped")
+    owe_two_labels(seller, buyer)
+    guards = {"on": True, "staff_second_factor": False}
+    request.addfinalizer(lambda: change_market(node, safeguards=guards))
+    change_market(node, safeguards=guards | {"credit": 2000})
+    deal.act(seller, "receive-return", {"restock": True}).expect(200)
+    # The first write-off includes the commission of 1.49 on the part that waits.
+    for waiting in 2 * 1490, 1490 - 149:
+        deal.wait_for_refunds(11_490 - waiting)
+        verify(market.admin)
+        market.operator().post_with_key("/admin/debts/write-off", {
+            "seller_id": seller.id, "amount": euros(-sum(balance(seller)))}).expect(200)
+        pass_a_day(clock, seller)
+    deal.wait_for_refunds(11_490)
+    told = [one["type"] for one in seller.api.get_all("/v1/notifications")]
+    assert told.count("order.refund_requested") == 3  # one for each order
+
+
+def test_the_credit_for_a_return_label_does_not_also_cover_a_refund(market, seller, buyer):
+    deal = start_free_return(seller, buyer, 0)
+    deal.act(buyer, "return-label").expect(200)
+    owe_two_labels(seller, buyer)
     parcel = keep_label_usable(seller, deal.path, "return")
     deal.act(seller, "receive-return", {"restock": True}).expect(200)
     wait_for(lambda: deal.read()["labels"]["waiting_refund"], euros(1490))
