@@ -64,6 +64,7 @@ export function OutboundLabel({ order, isSeller, onChanged }: LabelProps) {
       {isSeller && isUnsent && label?.status === 'ready' && (
         <PrintOrCancel
           label={label}
+          price={formatMoney(order.labels.price)}
           onCancel={async () => {
             await bodyOf(api.POST('/v1/orders/{id}/cancel-label', { params }));
             await onChanged();
@@ -178,7 +179,15 @@ function PrintButton({ label: { shipment_id: id } }: { label: OrderLabel }) {
   );
 }
 
-function PrintOrCancel({ label, onCancel }: { label: OrderLabel; onCancel: () => Promise<unknown> }) {
+function PrintOrCancel({
+  label,
+  price,
+  onCancel,
+}: {
+  label: OrderLabel;
+  price: string;
+  onCancel: () => Promise<void>;
+}) {
   const t = useTexts().labels;
   const [isCancelling, setCancelling] = useState(false);
   if (!isCancelling)
@@ -192,7 +201,7 @@ function PrintOrCancel({ label, onCancel }: { label: OrderLabel; onCancel: () =>
     );
   return (
     <div className="label-question">
-      <p>{t.cancelHint}</p>
+      <p>{t.cancelHint({ price })}</p>
       <div className="buttons">
         <Button autoFocus onPress={() => setCancelling(false)}>
           {t.keep}

@@ -13,7 +13,16 @@ import { Load, Loading, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { OrderReviews } from '../ui/reviews';
 import { ImportedOrderNote } from './imported_order';
-import { Fact, formatDeduction, formatMoment, OrderAddress, orderNumber, OrderTotals, Parcel } from './order_facts';
+import {
+  Fact,
+  formatDeduction,
+  formatMoment,
+  OrderAddress,
+  orderNumber,
+  OrderTotals,
+  Parcel,
+  paymentText,
+} from './order_facts';
 import { historyQuery, historyText } from './order_history';
 import { OrderLines } from './order_items';
 import { ReturnNote } from './order_return';
@@ -68,7 +77,7 @@ function OrderDetails({ order }: { order: Order }) {
             <Link to={`/people/${other.id}`}>{other.display_name}</Link>
           </Fact>
           <Fact name={t.orders.placed}>{formatMoment(order.placed_at)}</Fact>
-          <Fact name={t.orders.payment}>{t.orders.payments[order.payment_status]}</Fact>
+          <Fact name={t.orders.payment}>{paymentText(t, order)}</Fact>
           <Fact name={t.orders.delivery}>
             {t.orders.methods[order.fulfilment.is_arranged ? 'arranged' : order.fulfilment.method]}
           </Fact>
@@ -86,6 +95,9 @@ function OrderDetails({ order }: { order: Order }) {
             </Fact>
             <Fact name={t.shipping.fromBalance}>{!!from_balance?.amount && formatDeduction(from_balance)}</Fact>
           </dl>
+        )}
+        {!!postage?.amount && order.fulfilment.shipment && order.labels?.outbound?.status === 'voiding' && (
+          <p className="fee-explanation">{t.labels.heldUntilVoid}</p>
         )}
         <Button onPress={() => write.run()} isPending={write.isPending}>
           {t.orders.writeTo({ name: other.display_name })}

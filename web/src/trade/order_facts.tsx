@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import type { Order } from '../api/types';
 import { addressLines } from '../market/address_format';
 import { formatDate, formatMoney, type Money } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { type Texts, useTexts } from '../texts/language';
 import { ItemsWithFee } from './totals';
 
 export const formatMoment = (time: string) => formatDate(time, { dateStyle: 'medium', timeStyle: 'short' });
@@ -30,6 +30,9 @@ export const pricesOf = (line: Order['lines'][number], isSeller: boolean) =>
   isSeller
     ? { each: line.unit_price, total: line.line_total }
     : { each: line.buyer_unit_price, total: line.buyer_line_total };
+
+export const paymentText = (t: Texts, { labels, payment_status }: Order) =>
+  labels?.waiting_refund ? t.orders.refundWaits : t.orders.payments[payment_status];
 
 export function OrderTotals({ order, isSeller }: { order: Order; isSeller: boolean }) {
   const t = useTexts();
@@ -55,10 +58,8 @@ export function OrderTotals({ order, isSeller }: { order: Order; isSeller: boole
         </Fact>
         <Fact name={t.shipping.withheld}>{!!labels?.withheld.amount && formatMoney(labels.withheld)}</Fact>
         <Fact name={t.orders.paidBack}>{totals.refunded.amount > 0 && formatDeduction(totals.refunded)}</Fact>
+        <Fact name={t.orders.stillOwed}>{labels?.waiting_refund && formatMoney(labels.waiting_refund)}</Fact>
       </dl>
-      {labels?.waiting_refund && (
-        <p className="fee-explanation">{t.labels.waitingRefund({ amount: formatMoney(labels.waiting_refund) })}</p>
-      )}
       {!isSeller &&
         order.status === 'cancelled' &&
         labels?.outbound?.status === 'returned' &&

@@ -12,5 +12,7 @@ export type HistoryEntry = Awaited<ReturnType<ReturnType<typeof historyQuery>['q
 
 export function historyText(t: Texts, { type, amount, cause }: HistoryEntry): string {
   const names = { ...t.orders.statuses, ...t.orders.events };
-  return names[type] + (amount ? `: ${formatMoney(amount)}` : '') + (cause ? ` (${t.orders.causes[cause]})` : '');
+  const sum = amount ? `: ${formatMoney(amount)}` : '';
+  if (cause === 'remainder') return t.orders.stillOwed + sum;
+  return names[type] + sum + (cause ? ` (${t.orders.causes[cause]})` : '');
 }

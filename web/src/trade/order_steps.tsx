@@ -8,7 +8,7 @@ import { api, keyed } from '../api/client';
 import { reload } from '../api/queries';
 import type { Dispute, Order } from '../api/types';
 import { OutboundLabel, ReturnLabel } from '../shipping/labels';
-import { formatDeadline } from '../texts/format';
+import { formatDeadline, formatMoney } from '../texts/format';
 import { type Texts, useTexts } from '../texts/language';
 import { Field } from '../ui/forms/form';
 import { NextStep, OneOf, type Step } from '../ui/next_step';
@@ -54,6 +54,7 @@ export function OrderSteps({ order, role }: { order: Order; role: Role }) {
   const returnAddress = useReturnAddress(order);
   const steps = useSteps(t, order, returnAddress);
   const labelProps = { order, isSeller: role === 'seller', onChanged: () => reload('orders') };
+  const waiting = order.labels?.waiting_refund;
   const back = order.status === 'returning' ? order.return : null;
   return (
     <>
@@ -66,6 +67,7 @@ export function OrderSteps({ order, role }: { order: Order; role: Role }) {
           allowed={shownActions(order)}
         >
           <p>{advice[situationOf(order, role)] ?? t.orders.nothingToDo}</p>
+          {waiting && <p>{t.labels.waitingRefund({ amount: formatMoney(waiting) })}</p>}
           {pickup_code && pickup_tries_left !== 0 && <strong className="pickup-code">{pickup_code}</strong>}
           {role === 'seller' &&
             isUnsent(order) &&

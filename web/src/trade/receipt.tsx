@@ -9,7 +9,7 @@ import { Brand } from '../market/brand';
 import { formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
-import { Fact, formatMoment, OrderAddress, orderNumber, OrderTotals, pricesOf } from './order_facts';
+import { Fact, formatMoment, OrderAddress, orderNumber, OrderTotals, paymentText, pricesOf } from './order_facts';
 import { OrderSeller } from './seller_kind';
 import { Load, Page } from '../ui/page';
 
@@ -39,7 +39,7 @@ export default function Receipt() {
               <Fact name={t.listing.seller}>{order.seller.display_name}</Fact>
               <Fact name={t.orders.buyer}>{order.buyer.display_name}</Fact>
               <OrderAddress order={order} />
-              <Fact name={t.orders.payment}>{t.orders.payments[order.payment_status]}</Fact>
+              <Fact name={t.orders.payment}>{paymentText(t, order)}</Fact>
             </dl>
             <OrderSeller order={order} />
             <table>

@@ -5,7 +5,15 @@ import { api, bodyOf } from '../../api/client';
 import type { Order } from '../../api/types';
 import { formatMoney } from '../../texts/format';
 import { useToolTexts } from '../../texts/tool_texts';
-import { Fact, formatDeduction, formatMoment, OrderAddress, OrderTotals, Parcel } from '../../trade/order_facts';
+import {
+  Fact,
+  formatDeduction,
+  formatMoment,
+  OrderAddress,
+  OrderTotals,
+  Parcel,
+  paymentText,
+} from '../../trade/order_facts';
 import { historyText } from '../../trade/order_history';
 import { ReturnNote } from '../../trade/order_return';
 import { Load, Loading } from '../../ui/page';
@@ -33,7 +41,7 @@ export function OrderMoney({ order }: { order: Order }) {
     <>
       <OrderTotals order={order} isSeller />
       <dl className="totals">
-        <Fact name={t.orders.payment}>{t.orders.payments[order.payment_status]}</Fact>
+        <Fact name={t.orders.payment}>{paymentText(t, order)}</Fact>
         <Fact name={t.desks.order.refundable}>{!order.is_imported && formatMoney(order.totals.refundable)}</Fact>
         <Fact name={t.orders.commission}>{order.commission && formatMoney(order.commission)}</Fact>
         <Fact name={t.shipping.postage}>{!!postage?.amount && formatDeduction(postage)}</Fact>
