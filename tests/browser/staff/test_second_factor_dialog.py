@@ -37,7 +37,9 @@ def test_an_administrator_needs_the_passkey_for_settings_money_and_exports(brows
             assert page.evaluate(SEND, request) == "second_factor_required"
 
         page.goto("/owner/look")
-        button(page.get_by_role("dialog", name="Second factor"), "Use a passkey").click()
+        dialog = page.get_by_role("dialog", name="Second factor")
+        button(dialog, "Use a passkey").click()
+        expect(dialog).to_have_count(0)  # until then, the page behind it takes no input
         field(page, "Name").fill("Safe Market")
         button(page, "Save").click()
         expect(link(page.get_by_role("banner"), "Safe Market")).to_be_visible()
