@@ -103,6 +103,10 @@ result<parsed_json<std::vector<partition_summary>>> admin_client::partitions() {
   return fetch<std::vector<partition_summary>>({"GET", "/admin/partitions", ""});
 }
 
+result<parsed_json<std::vector<replica_summary>>> admin_client::replicas() {
+  return fetch<std::vector<replica_summary>>({"GET", "/admin/replicas", ""});
+}
+
 result<parsed_json<entity_location>> admin_client::locate_entity(const std::string& id) {
   return fetch<entity_location>({"GET", "/admin/where/" + id, ""});
 }

@@ -45,6 +45,7 @@ class admin_client {
   result<std::string> metrics();  ///< returns the text of GET /metrics
   result<parsed_json<std::vector<node_summary>>> nodes();
   result<parsed_json<std::vector<partition_summary>>> partitions();
+  result<parsed_json<std::vector<replica_summary>>> replicas();
   result<parsed_json<entity_location>> locate_entity(const std::string& id);
   result<parsed_json<verify::verification>> verify_market();
   /// Checks only the node that responds.

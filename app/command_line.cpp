@@ -260,6 +260,7 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
   };
   add("nodes", "List the nodes.", ctl_action::nodes);
   add("partitions", "List the partitions with their leaders and replicas.", ctl_action::partitions);
+  add("replicas", "Show how far the log of each replica is.", ctl_action::replicas);
   add("regions", "List the regions, their leaders and the cost of losing one.",
       ctl_action::regions);
   auto* where = add("where", "Show on which nodes an entity is stored.", ctl_action::where);

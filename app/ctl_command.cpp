@@ -132,6 +132,7 @@ class ctl_command {
  private:
   int list_nodes();
   int list_partitions();
+  int list_replicas();
   int list_regions();
   int locate_entity();
   int inspect_entity();
@@ -167,6 +168,7 @@ int ctl_command::run() {
   switch (options_.action) {
     case ctl_action::nodes: return list_nodes();
     case ctl_action::partitions: return list_partitions();
+    case ctl_action::replicas: return list_replicas();
     case ctl_action::regions: return list_regions();
     case ctl_action::where: return locate_entity();
     case ctl_action::inspect: return inspect_entity();
@@ -223,6 +225,17 @@ int ctl_command::list_partitions() {
                     partition.home.value_or("none")});
   return print(
       format_table({"PARTITION", "LEADER", "REPLICAS", "LEARNERS", "SLOTS", "HOME"}, rows));
+}
+
+int ctl_command::list_replicas() {
+  const auto replicas = cluster_.replicas();
+  if (!replicas) return print_refusal(replicas.problem().detail);
+  if (options_.json) return print(replicas->json);
+  std::vector<text_row> rows;
+  for (const auto& one : replicas->value)
+    rows.push_back({std::to_string(one.partition), one.node, one.is_leader ? "leader" : "follower",
+                    std::to_string(one.index), std::to_string(one.behind)});
+  return print(format_table({"PARTITION", "NODE", "ROLE", "INDEX", "BEHIND"}, rows));
 }
 
 int ctl_command::list_regions() {

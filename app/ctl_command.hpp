@@ -16,6 +16,7 @@ namespace resalehub {
 enum class ctl_action {
   nodes,
   partitions,
+  replicas,
   regions,
   where,
   inspect,

@@ -20,6 +20,7 @@
 #include "gateway/providers/sendcloud/provider.hpp"
 #include "gateway/server/http_server_settings.hpp"
 #include "gateway/server/tls_server_context.hpp"
+#include "storage/directory_marks.hpp"
 
 namespace resalehub {
 namespace {
@@ -81,6 +82,7 @@ class start_checker {
     const auto identity = data_directory::read_identity(path);
     if (!require(identity)) return;
     report_.identity = *identity;
+    if (const auto barred = read_mark(path, barred_mark)) report_.faults.push_back(*barred);
     if (!has_keys || !require(data_directory::count_outdated_files(path, *keys))) return;
     if (const auto id = data_directory::read_market_id(path, *keys); require(id))
       report_.market = *id;

@@ -14,6 +14,7 @@ RESALEHUB_BUG(stale_append_counted, "an append of a group that was restarted cou
 RESALEHUB_BUG(leads_before_applying, "a new leader decides before it has applied all committed entries")
 RESALEHUB_BUG(retired_member_returns, "a removed member becomes active again under its old id")
 RESALEHUB_BUG(retired_keeps_rows, "the rows of a removed member are not deleted")
+RESALEHUB_BUG(lost_entries_ignored, "a leader does not resend the entries that a follower has lost")
 
 // -- snapshots ------------------------------------------------------------------------------------
 RESALEHUB_BUG(snapshot_over_newer, "a snapshot overwrites a newer state")

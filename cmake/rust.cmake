@@ -27,7 +27,8 @@ set(RESALEHUB_CARGO_DIR ${CMAKE_BINARY_DIR}/cargo CACHE PATH
 set(crate ${CMAKE_SOURCE_DIR}/rust)
 set(crate_sources Cargo.toml Cargo.lock src/lib.rs src/bytes.rs src/consensus.rs
     src/consensus/group.rs src/consensus/group/membership.rs src/consensus/group/ready.rs
-    src/consensus/group/start.rs src/consensus/members.rs src/consensus/peers.rs
+    src/consensus/group/start.rs src/consensus/history.rs
+    src/consensus/members.rs src/consensus/peers.rs
     src/consensus/tail.rs src/picture.rs src/picture/colour.rs src/picture/container.rs
     src/picture/decode.rs src/picture/memory.rs src/picture/scale.rs src/workbook.rs)
 set(archive ${RESALEHUB_CARGO_DIR}/release/libresalehub_rust.a)

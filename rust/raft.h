@@ -44,7 +44,9 @@ void resalehub_raft_free(resalehub_raft_group* group);
 void resalehub_raft_tick(resalehub_raft_group* group);
 void resalehub_raft_campaign(resalehub_raft_group* group);
 /// Handles a message from another member. Invalid messages and messages for others are dropped.
-void resalehub_raft_step(resalehub_raft_group* group, const uint8_t* bytes, size_t size);
+/// Returns a `raft_finding` of raft_group.hpp.
+uint8_t resalehub_raft_step(resalehub_raft_group* group, const uint8_t* bytes, size_t size);
+void resalehub_raft_forget_progress(resalehub_raft_group* group, uint64_t member);
 /// Returns the new entry's index, or 0 if this member does not lead or is transferring its
 /// leadership.
 uint64_t resalehub_raft_propose(resalehub_raft_group* group, const uint8_t* bytes, size_t size);

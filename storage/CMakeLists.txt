@@ -3,6 +3,7 @@ add_library(resalehub_storage STATIC
   applier.cpp
   change_journal.cpp
   data_directory.cpp
+  directory_marks.cpp
   encrypted_files.cpp
   file_keys.cpp
   file_purge.cpp

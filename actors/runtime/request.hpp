@@ -56,13 +56,14 @@ class scan_sink {
 // -- requests -------------------------------------------------------------------------------------
 
 enum class request_mode : std::uint8_t {
-  command,  ///< a command without an idempotency key; a retry is executed again
-  keyed,    ///< a command that is executed once; its response is stored for retries
-  query,    ///< a linearizable read
-  inspect,  ///< an operator's view of the entity (inspection.hpp)
-  erase,    ///< one step of the erasure of a person (erasure_step.hpp)
-  backup,   ///< one step of a backup of the partition (cluster/node/partition_backup.hpp)
-  move,     ///< one step of a split or merge (cluster/node/move_step.hpp)
+  command,   ///< a command without an idempotency key; a retry is executed again
+  keyed,     ///< a command that is executed once; its response is stored for retries
+  query,     ///< a linearizable read
+  inspect,   ///< an operator's view of the entity (inspection.hpp)
+  erase,     ///< one step of the erasure of a person (erasure_step.hpp)
+  backup,    ///< one step of a backup of the partition (cluster/node/partition_backup.hpp)
+  move,      ///< one step of a split or merge (cluster/node/move_step.hpp)
+  progress,  ///< asks a partition's leader how far its replicas are
 };
 
 /// A request to one entity. Exactly one response arrives at `sink`: the entity's reply, its

@@ -71,6 +71,10 @@ struct runtime_metrics {
                             "Merges that this node started because a partition was not needed."};
   counter snapshots_received{all, "resalehub_snapshots_received_total",
                              "Partition snapshots that this node received."};
+  counter entry_losses{all, "resalehub_entry_losses_total",
+                       "Heartbeats that showed that this node had lost acknowledged log entries."};
+  gauge stalled_leaders{all, "resalehub_leaders_stalled",
+                        "Partitions that this node leads and in which it cannot commit."};
   counter requests_forwarded{all, "resalehub_entity_requests_forwarded_total",
                              "Requests that were forwarded to another node."};
   counter messages_sent{all, "resalehub_peer_messages_sent_total", "Messages to other nodes."};

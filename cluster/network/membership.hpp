@@ -66,4 +66,18 @@ struct stored_membership {
 };
 RESALEHUB_DESCRIBE(stored_membership, members, index)
 
+struct log_progress {
+  node_number node = 0;
+  std::uint64_t index = 0;  ///< of the last entry that the leader knows the node to have
+};
+RESALEHUB_DESCRIBE(log_progress, node, index)
+
+/// A leader's response to a request with `request_mode::progress`.
+struct group_progress {
+  node_number leader = 0;
+  std::uint64_t committed = 0;
+  std::vector<log_progress> logs;
+};
+RESALEHUB_DESCRIBE(group_progress, leader, committed, logs)
+
 }  // namespace resalehub

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "cluster/network/membership.hpp"
 #include "cluster/network/restore_record.hpp"
 #include "storage/market_record.hpp"
 
@@ -17,6 +18,7 @@ struct local_cluster_view {
   steady_instant started_at;              ///< of this node
   std::map<std::string, bool> connected;  ///< for the name of each other node
   std::optional<restore_record> restore;
+  std::map<node_number, std::string> names = {};  ///< of all nodes that were not removed
 
   bool is_money_paused() const { return restore && !restore->is_confirmed; }
 };

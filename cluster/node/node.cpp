@@ -19,6 +19,7 @@
 #include "cluster/node/peer_router_actor.hpp"
 #include "cluster/node/settings_follower.hpp"
 #include "cluster/node/ticker.hpp"
+#include "storage/directory_marks.hpp"
 
 namespace resalehub {
 namespace {
@@ -386,6 +387,10 @@ node_actors_ports real_node::actor_ports() {
   ports.mark_directory = [this] { caf::anon_send(directory_writer_, caf::update_atom::value); };
   ports.on_refused = [on_removed = ports_.on_removed](const problem& why) {
     on_removed(why.detail);
+  };
+  ports.on_barred = [this](const std::string& sentence) {
+    write_mark(options_.directory, barred_mark, sentence);
+    ports_.on_removed(sentence);
   };
   ports.on_fatal_error = [](const std::string& sentence) { fail(sentence); };
   return ports;

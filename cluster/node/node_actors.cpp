@@ -150,7 +150,7 @@ bool node_actors::ready() const {
   const auto& node = context_;
   if (node.partitions_with_leader.load(std::memory_order_relaxed) < node.map.count()) return false;
   if (!node.active.load(std::memory_order_relaxed)) return false;
-  if (!node.clock.describe_fault().empty()) return false;
+  if (!node.clock.describe_fault().empty() || node.counters.stalled_leaders > 0) return false;
   const auto space = node.disk_space.load(std::memory_order_relaxed);
   const bool leads = std::find(node.leads.begin(), node.leads.end(), true) != node.leads.end();
   return space == disk_space_level::enough || (space == disk_space_level::low && leads);
@@ -158,6 +158,9 @@ bool node_actors::ready() const {
 
 std::string node_actors::describe_outage() const {
   if (auto fault = context_.clock.describe_fault(); !fault.empty()) return fault;
+  if (context_.counters.stalled_leaders > 0)
+    return "This node leads partitions whose changes no majority stores. `resalehub ctl replicas` "
+           "shows which nodes are behind: check their disks and logs.";
   if (context_.partitions_with_leader >= context_.map.count()) return {};
   std::string missing;
   const auto view = local_view();

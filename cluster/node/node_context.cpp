@@ -126,6 +126,7 @@ void node_context::publish_view(const roster& known, const std::set<node_number>
   if (known.automatic_partitions) view.market.automatic_partitions = *known.automatic_partitions;
   for (const auto& other : peers_of(known, options.self))
     view.connected[other.name] = connected.contains(other.node);
+  for (const auto& one : peers_of(known, 0)) view.names[one.node] = one.name;
   std::atomic_store(&view_, std::make_shared<const local_cluster_view>(std::move(view)));
 }
 

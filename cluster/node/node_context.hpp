@@ -65,6 +65,9 @@ struct node_actors_ports {
   fatal_error_handler on_fatal_error;
   /// Called when the controller has refused this node for good, for example because it was removed.
   std::function<void(const problem&)> on_refused = [](const problem&) {};
+  /// Called with a sentence for the operator when the node must stop, and must not start on this
+  /// data again.
+  std::function<void(const std::string&)> on_barred = [](const std::string&) {};
 };
 
 /// The actors of a node's partitions, by number. One thread may add actors while others read.

@@ -174,6 +174,10 @@ void partition_actor::start_next_wave() {
 /// (entity_host::accept_request). While this node takes over or hands over the leadership, the
 /// request waits. Otherwise it goes to the peer router, which knows the leader.
 void partition_actor::accept(request_envelope request) {
+  if (request.mode == request_mode::progress && replica_.is_leader())
+    return request.sink->deliver(
+        {{.ticket = request.ticket,
+          .outcome = answer{.bytes = packed(replica_.make_group_progress())}}});
   // One request per report does not count as work. Otherwise the controller's regular read would
   // keep partition 0 awake.
   if (++requests_since_report_ > 1 && replica_.is_leader()) ticks_without_work_ = 0;
@@ -319,6 +323,10 @@ void partition_actor::flush() {
     if (host_.waits_for_applier() || backup_.is_paused()) replica_.hurry_applier();
     age_.publish(replica_.applied_index());
   }
+  if (is_stalled_ != replica_.is_stalled()) {
+    is_stalled_ = !is_stalled_;
+    is_stalled_ ? ++node_.counters.stalled_leaders : --node_.counters.stalled_leaders;
+  }
   if (!replica_.is_leader()) handover_.reset();
   if (accepts_requests() || !replica_.is_leader() || !may_hold(0)) process_queued_requests();
   for (bool has_more = true; has_more && !host_.is_deciding();) {
@@ -439,6 +447,14 @@ void partition_actor::on_stopped_leading(const problem& why) {
 void partition_actor::on_leader_changed(const leader_hint& now) {
   age_.on_leader_changed();
   caf::anon_send(node_.peer_router, now);
+}
+
+void partition_actor::on_conflict() {
+  node_.ports.on_barred(
+      "This node has committed changes of partition " + std::to_string(number_) +
+      " that the leader lacks. The disk of another node was probably put back to an earlier state, "
+      "and the cluster has gone on without them. Move this data folder aside, because only it has "
+      "those changes, and start the node with an empty one and the option join.");
 }
 
 // -- leadership transfers and other commands ------------------------------------------------------

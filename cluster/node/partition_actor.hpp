@@ -137,6 +137,7 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   void on_started_leading() override;
   void on_stopped_leading(const problem& why) override;
   void on_leader_changed(const leader_hint& now) override;
+  void on_conflict() override;
 
   /// Returns false for a follower whose disk is nearly full, because a leader's messages add
   /// entries to its log. A leader accepts messages: those of its followers add nothing.
@@ -175,6 +176,7 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   /// The requests that wait for a proof of leadership, by the id of their ReadIndex request.
   std::map<std::uint64_t, std::vector<std::uint64_t>> unconfirmed_reads_;
   bool is_proof_running_ = false;
+  bool is_stalled_ = false;  ///< the metric `stalled_leaders` counts this partition
   std::optional<handover> handover_;
   /// Requests that wait until this or another node leads.
   std::deque<request_envelope> held_requests_;

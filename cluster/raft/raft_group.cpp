@@ -152,8 +152,11 @@ class raft_rs_group final : public raft_group {
 
   void tick() override { resalehub_raft_tick(core_.get()); }
   void campaign() override { resalehub_raft_campaign(core_.get()); }
-  void step(std::string_view message) override {
-    resalehub_raft_step(core_.get(), as_bytes(message), message.size());
+  raft_finding step(std::string_view message) override {
+    return raft_finding{resalehub_raft_step(core_.get(), as_bytes(message), message.size())};
+  }
+  void forget_progress(member_number member) override {
+    resalehub_raft_forget_progress(core_.get(), member);
   }
 
   std::optional<std::uint64_t> propose(std::string_view data) override {

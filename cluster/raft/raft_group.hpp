@@ -47,6 +47,14 @@ enum class snapshot_outcome : std::uint8_t { arrived, failed };
 
 enum class raft_role : std::uint8_t { follower, candidate, pre_candidate, leader };
 
+/// The signs that the disk of a member was put back to an earlier state.
+enum class raft_finding : std::uint8_t {
+  nothing,
+  own_entries_lost,     ///< this member lacks entries that it has acknowledged
+  sender_entries_lost,  ///< the same for the sender: call `forget_progress`
+  conflict,             ///< a leader has other entries than those that this member has committed
+};
+
 struct raft_message {
   member_number to;
   std::string bytes;  ///< the message, as raft-rs has encoded it
@@ -122,7 +130,7 @@ class raft_group {
   /// election timeout.
   virtual void campaign() = 0;
   /// Handles a message from another member. Invalid messages are dropped.
-  virtual void step(std::string_view message) = 0;
+  virtual raft_finding step(std::string_view message) = 0;
   /// Returns the new entry's index, or nothing if this member does not lead, is transferring its
   /// leadership, or has too many uncommitted bytes.
   virtual std::optional<std::uint64_t> propose(std::string_view data) = 0;
@@ -154,6 +162,8 @@ class raft_group {
   /// Reports that messages to this member may have been lost, so that the group finds out which
   /// entries the member has.
   virtual void report_unreachable(member_number member) = 0;
+  /// Forgets which entries the member has acknowledged, so that it gets the missing ones again.
+  virtual void forget_progress(member_number member) = 0;
 
   // -- outputs ------------------------------------------------------------------------------------
   virtual bool has_ready() = 0;

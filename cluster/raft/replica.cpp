@@ -220,6 +220,7 @@ void replica::tick() {
   if (std::ssize(recent_log_ends_) > options_.timing.election_ticks / 2 + 1)
     recent_log_ends_.pop_front();
   silent_ticks_ = is_leader() ? 0 : silent_ticks_ + 1;
+  stalled_ticks_ = is_leader() && committed_ < group_->last_index() ? stalled_ticks_ + 1 : 0;
 }
 
 void replica::set_leader_silence(std::uint64_t term, int ticks) {
@@ -255,7 +256,30 @@ void replica::receive(const raft_message_batch& batch) {
   // Only messages of the leader reset `silent_ticks_`: other members that were removed keep
   // sending, too.
   if (node_of(batch.from) == known_leader_.node) silent_ticks_ = early_ticks_ = 0;
-  for (const auto& step : batch.steps) group_->step(step);
+  for (const auto& step : batch.steps)
+    if (group_) react_to(group_->step(step), batch.from);
+}
+
+void replica::react_to(raft_finding finding, member_number sender) {
+  if (finding == raft_finding::own_entries_lost) {
+    count(ports_.counters, &runtime_metrics::entry_losses);
+    log_event(log_level::warning, "entries_lost",
+              {{"partition", options_.partition},
+               {"detail",
+                "This node lacks entries that it has acknowledged, as after a rollback of its "
+                "disk. The leader sends them again."}});
+  } else if (finding == raft_finding::sender_entries_lost && !has_bug(bug::lost_entries_ignored)) {
+    log_event(log_level::warning, "follower_lost_entries",
+              {{"partition", options_.partition}, {"node", node_of(sender)}});
+    group_->forget_progress(sender);
+  } else if (finding == raft_finding::conflict) {
+    log_event(log_level::error, "entries_conflict",
+              {{"partition", options_.partition},
+               {"committed", committed_},
+               {"leader", node_of(sender)}});
+    close_group();
+    owner_.on_conflict();
+  }
 }
 
 /// Passes a chunk of a snapshot to the applier. When the last one is written, `on_applied` calls
@@ -462,6 +486,7 @@ void replica::apply_committed(raft_ready& ready) {
   for (auto& entry : ready.committed)
     if (carries_writes(entry)) entries.lists.push_back(std::move(entry.data));
   committed_ = entries.index;
+  stalled_ticks_ = 0;
   if (ready.members) {
     members_ = {.members = *ready.members, .index = committed_};
     entries.members = packed(members_);
@@ -556,6 +581,15 @@ std::optional<group_report> replica::make_group_report() const {
       report.caught_up.push_back(other.member);
   }
   return report;
+}
+
+group_progress replica::make_group_progress() const {
+  group_progress progress{.leader = options_.node,
+                          .committed = committed_,
+                          .logs = {{.node = options_.node, .index = group_->last_index()}}};
+  for (const auto& other : group_->progress())
+    progress.logs.push_back({.node = node_of(other.member), .index = other.matched});
+  return progress;
 }
 
 }  // namespace resalehub

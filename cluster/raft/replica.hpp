@@ -38,6 +38,9 @@ class replica_owner {
   virtual void on_started_leading() = 0;
   virtual void on_stopped_leading(const problem& why) = 0;
   virtual void on_leader_changed(const leader_hint& now) = 0;
+  /// Called when the leader contradicts entries that this replica has committed. The replica has
+  /// closed, and leaves its files as they are.
+  virtual void on_conflict() {}
 };
 
 struct replica_options {
@@ -125,11 +128,18 @@ class replica {
   /// Returns the group's members and their progress, for the controller; nothing if this replica
   /// does not lead.
   std::optional<group_report> make_group_report() const;
+  /// Returns how far the log of each member is. Call it only on a leader.
+  group_progress make_group_progress() const;
+  /// Returns true if this replica leads, and has had entries for long without committing any.
+  bool is_stalled() const {
+    return is_leader() && stalled_ticks_ >= stalled_timeouts * options_.timing.election_ticks;
+  }
   const membership& members() const { return members_.members; }
   std::uint64_t membership_log_index() const { return members_.index; }
 
  private:
   static constexpr int leader_lost_ticks = 100;
+  static constexpr int stalled_timeouts = 10;  ///< in election timeouts
 
   void create_initial_group(stored_log& stored, applied_position& at);
   raft_group_options group_options(const applied_position& at) const;
@@ -138,6 +148,7 @@ class replica {
   void start_group(const stored_log& stored, const applied_position& at);
   void create_empty_replica(member_number as);
   void retire();
+  void react_to(raft_finding finding, member_number sender);
   void drop_partition_rows();
   void install_snapshot(const snapshot_chunk& last);
   void process_one_ready(raft_ready ready);
@@ -164,9 +175,10 @@ class replica {
   hard_state hard_;
   raft_role role_ = raft_role::follower;
   leader_hint known_leader_;
-  bool leading_ = false;  ///< the owner was notified that this replica leads
-  int silent_ticks_ = 0;  ///< ticks since the last message from the leader
-  int early_ticks_ = 0;   ///< by which this member's election may be too early for other voters
+  bool leading_ = false;   ///< the owner was notified that this replica leads
+  int silent_ticks_ = 0;   ///< ticks since the last message from the leader
+  int early_ticks_ = 0;    ///< by which this member's election may be too early for other voters
+  int stalled_ticks_ = 0;  ///< ticks for which a leader has waited for its next commit
   int pending_appends_ = 0;
   /// Number of log appends that were pending when the Raft group was closed or restarted. Their
   /// completion is ignored.

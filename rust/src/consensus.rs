@@ -2,6 +2,7 @@
 //! C++ is undefined: the group then has failed, and keeps the panic's message.
 
 mod group;
+mod history;
 mod members;
 mod peers;
 mod tail;
@@ -77,9 +78,18 @@ pub extern "C" fn resalehub_raft_campaign(group: *mut Guarded) {
 }
 
 #[no_mangle]
-pub unsafe extern "C" fn resalehub_raft_step(group: *mut Guarded, bytes: *const u8, size: usize) {
+pub unsafe extern "C" fn resalehub_raft_step(
+    group: *mut Guarded,
+    bytes: *const u8,
+    size: usize,
+) -> u8 {
     let message = borrowed(bytes, size);
-    guard(group, |inner| inner.step(message))
+    guard(group, |inner| inner.step(message) as u8)
+}
+
+#[no_mangle]
+pub unsafe extern "C" fn resalehub_raft_forget_progress(group: *mut Guarded, member: u64) {
+    guard(group, |inner| inner.forget_progress(member))
 }
 
 #[no_mangle]

@@ -307,6 +307,28 @@ handler_result merge_partition(request_context& context) {
   return split_or_merge_partition(context, unused);
 }
 
+/// Does not read the controller, so it also works while partition 0 cannot commit.
+handler_result list_replicas(request_context& context) {
+  const auto& ports = context.services().ports;
+  std::vector<request_envelope> requests;
+  for (keys::partition_number p = 0; p < ports.partitions.count(); ++p)
+    requests.emplace_back(context.make_request({}, request_mode::progress, {})).partition = p;
+  auto responses = co_await context.loop.entities->send_all(std::move(requests));
+  const auto view = ports.cluster->local_view();
+  std::vector<replica_summary> replicas;
+  for (std::uint32_t p = 0; p < responses.size(); ++p) {
+    CO_TRY(group, unpack_answer<group_progress>(std::move(responses[p])));
+    for (const auto& log : group.logs)
+      if (view->names.contains(log.node))
+        replicas.push_back({.partition = p,
+                            .node = view->names.at(log.node),
+                            .is_leader = log.node == group.leader,
+                            .index = log.index,
+                            .behind = group.committed - std::min(group.committed, log.index)});
+  }
+  co_return json_response(200, replicas);
+}
+
 handler_result list_moves(request_context& context) {
   CO_TRY(cluster, co_await read_cluster(context));
   const auto& map = cluster.record.map;
@@ -485,6 +507,12 @@ api_resource cluster_admin_routes() {
                        .handler = list_partitions,
                        .responses = {json_response_spec<std::vector<partition_summary>>()},
                        .example_values = R"({"partition": 0, "replicas": ["n1", "n2", "n3"]})"}),
+          admin_route({.at = {get, "/admin/replicas"},
+                       .summary = "Lists how far the log of each replica is.",
+                       .handler = list_replicas,
+                       .responses = {json_response_spec<std::vector<replica_summary>>()},
+                       .example_values = R"({"partition": 0, "index": 4711, "behind": 0})",
+                       .since_format = 8}),
           admin_route({.at = {post, "/admin/partitions/{number}/transfer"},
                        .summary = "Makes another node the leader of a partition.",
                        .description = "The response shows the partition before the change.",

@@ -31,6 +31,15 @@ struct node_summary {
 RESALEHUB_DESCRIBE(node_summary, node, state, reachable, region, http, admin, leaders, replicas,
                    role, labels, links)
 
+struct replica_summary {
+  std::uint32_t partition;
+  std::string node;
+  bool is_leader;
+  std::uint64_t index;   ///< of the last log entry that the leader knows the replica to have
+  std::uint64_t behind;  ///< committed entries after that one
+};
+RESALEHUB_DESCRIBE(replica_summary, partition, node, is_leader, index, behind)
+
 struct partition_summary {
   std::uint32_t partition;
   std::optional<std::string> leader;  ///< node name; empty if the responding node knows no leader

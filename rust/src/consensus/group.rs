@@ -11,12 +11,14 @@ use prost::Message as _;
 use raft::prelude::{Message, MessageType, RawNode};
 use raft::StateRole;
 
+use crate::consensus::history::{Finding, History};
 use crate::consensus::peers::{is_valid, keep_matched, may_campaign};
 use crate::consensus::tail::Tail;
 use start::{read_start, Start};
 
 pub struct Group {
     core: RawNode<Tail>,
+    history: History,
     election_ticks: usize,
     stored_term: u64,
     stored_vote: u64,
@@ -50,6 +52,7 @@ impl Group {
         let core = RawNode::new(&config, tail, &silent).expect("the options of a group");
         let mut group = Group {
             core,
+            history: History::default(),
             election_ticks: config.election_tick,
             stored_term,
             stored_vote,
@@ -89,16 +92,22 @@ impl Group {
         }
     }
 
-    pub fn step(&mut self, bytes: &[u8]) {
-        let Ok(mut message) = Message::decode(bytes) else { return };
-        if !is_valid(&message, &self.core.raft) || !keep_matched(&mut message, &self.core.raft) {
-            return;
+    pub fn step(&mut self, bytes: &[u8]) -> Finding {
+        let Ok(mut message) = Message::decode(bytes) else { return Finding::Nothing };
+        let raft = &self.core.raft;
+        if !is_valid(&message, raft) || !keep_matched(&mut message, raft) {
+            return Finding::Nothing;
+        }
+        let finding = self.history.inspect(&mut message, raft);
+        if matches!(finding, Finding::Conflict) || self.history.must_drop(&message, raft) {
+            return finding;
         }
         if self.needs_first_snapshot() && message.msg_type == MessageType::MsgAppend as i32 {
             refuse_entries(&mut message);
         }
         // An error means that the sender is not a member. It gets no response.
         let _ = self.core.step(message);
+        finding
     }
 
     /// Returns true for a replica that was just added. It does not know the members, and the log

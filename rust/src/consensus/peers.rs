@@ -30,7 +30,8 @@ pub fn is_valid(message: &Message, raft: &Raft<Tail>) -> bool {
     }
     match kind {
         MsgAppend => has_valid_entries(message),
-        MsgHeartbeat => message.commit <= raft.raft_log.last_index(),
+        // With a `commit_term`, history.rs checks the commit index.
+        MsgHeartbeat => message.commit_term != 0 || message.commit <= raft.raft_log.last_index(),
         MsgAppendResponse => is_valid_response(message, raft),
         MsgHeartbeatResponse | MsgRequestVote | MsgRequestPreVote => true,
         MsgRequestVoteResponse | MsgRequestPreVoteResponse => is_durable(raft),

@@ -54,6 +54,17 @@ impl Group {
         self.core.report_unreachable(member);
     }
 
+    /// Treats the member as a new leader does, which knows nothing of its log.
+    pub fn forget_progress(&mut self, member: u64) {
+        let (leads, last) = (self.is_leader(), self.last_index());
+        let Some(progress) = self.core.raft.mut_prs().get_mut(member) else { return };
+        if leads && progress.state != ProgressState::Snapshot {
+            progress.matched = 0;
+            progress.become_probe();
+            progress.next_idx = last + 1;
+        }
+    }
+
     pub fn members(&mut self) -> &[u8] {
         self.answer.clear();
         write_members(&mut self.answer, self.core.raft.prs().conf().to_conf_state());

@@ -29,6 +29,8 @@ impl Group {
         let with_entries = !ready.entries().is_empty();
         let mut fresh = ready.take_messages();
         let mut promises = ready.take_persisted_messages();
+        self.history.annotate(&mut fresh, &self.core.raft);
+        self.history.annotate(&mut promises, &self.core.raft);
         self.write_state(if must_persist { number } else { 0 }, with_entries);
         let mut messages = std::mem::take(&mut self.confirmed);
         let need_snapshot = self.take_snapshots(&mut fresh);
