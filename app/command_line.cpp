@@ -152,7 +152,8 @@ void add_backup_commands(CLI::App& app, const options& defaults, command_line& i
   add_other_folders_flag(*create, into)
       ->needs(create->add_flag("--stopped", into.backup.stopped,
                                "Read the data folder of a stopped node, which needs no majority."));
-  add("list", "List the backups.", backup_subcommand::list);
+  add("list", "List the backups.", backup_subcommand::list)
+      ->add_flag("--long", into.backup.is_long, "Also show which are full, and who wrote each.");
   auto* verify = add("verify", "Check every file of a backup.", backup_subcommand::verify);
   auto* restore = add("restore", "Create the first node of a new cluster from a backup.",
                       backup_subcommand::restore);
@@ -271,10 +272,9 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
       ctl_action::purge);
   add("format", "Show the data format and the progress of an upgrade.", ctl_action::format)
       ->add_flag("--open", set.open, "Change to the new format now. This rules out a rollback.");
-  add("restore", "Show whether refunds and payouts are paused after a restore.",
-      ctl_action::restore)
+  add("restore", "Show whether a restored market is still a copy.", ctl_action::restore)
       ->add_flag("--confirm", set.confirm,
-                 "The market agrees with the payment provider: let them run again.");
+                 "It agrees with the payment provider and replaces the original, which stops.");
   auto* keep = add("keep", "Cancel the drain of a node.", ctl_action::keep);
   auto* remove =
       add("remove", "Remove a drained node from the cluster for good.", ctl_action::remove);

@@ -15,6 +15,11 @@ inline constexpr std::string_view paused_money_advice =
     "Refunds and payouts are paused. Compare the market with the payment provider, then run: "
     "resalehub ctl restore --confirm";
 
+inline constexpr std::string_view copy_advice =
+    "This market is a copy: messages, calls of providers, deadlines and backups are paused. After "
+    "a rehearsal, delete it. If it replaces the original, compare it with the payment provider, "
+    "then run: resalehub ctl restore --confirm (which stops an original that still runs)";
+
 /// Prints "resalehub: SENTENCE" to standard error. Returns `exit_code`, for use in a return
 /// statement.
 int print_error(const std::string& sentence, int exit_code = exit_usage_error);

@@ -397,11 +397,13 @@ int ctl_command::show_or_confirm_restore() {
   const auto status = options_.confirm ? cluster_.confirm_restore() : cluster_.read_restore();
   if (!status) return print_refusal(status.problem().detail);
   if (options_.json) return print(status->json);
-  const auto& [moment, restored_at, is_paused] = status->value;
+  const auto& [moment, restored_at, is_paused, is_a_copy] = status->value;
   if (!moment || !restored_at) return print("this market was not restored");
   auto text = "restored at " + to_rfc3339(*restored_at) + " to the state of " +
               to_rfc3339(*moment) + "\n" +
-              std::string{is_paused ? paused_money_advice : "Refunds and payouts run."};
+              std::string{is_a_copy == true ? copy_advice
+                          : is_paused       ? paused_money_advice
+                                            : "It replaces the original. Refunds and payouts run."};
   if (!options_.confirm) return print(text);
   const auto staff = cluster_.list_staff();
   if (!staff) text += "\nThe staff could not be listed: " + staff.problem().detail;

@@ -15,6 +15,7 @@
 #include "gateway/providers/s3_bucket.hpp"
 #include "gateway/providers/sandbox_post/port.hpp"
 #include "gateway/providers/webhook_sender.hpp"
+#include "gateway/server/copy_guard.hpp"
 
 namespace resalehub {
 namespace {
@@ -52,10 +53,13 @@ void external_services::start(entity_router& entities, const cluster_admin& clus
   } else {
     money_ports = {.payments = make_sandbox_payment_port(entities),
                    .payouts = make_sandbox_payout_port(entities)};
+    mark_as_sandbox(psp::port);
+    mark_as_sandbox(payout_port::name);
   }
   attach(psp::port, pause_refunds_after_restore(std::move(money_ports.payments), cluster));
   attach(payout_port::name, pause_payouts_after_restore(std::move(money_ports.payouts), cluster));
   if (carrier_of(options_) == "sandbox") {
+    mark_as_sandbox(carrier_port::name);
     attach(carrier_port::name, sandbox_post::make_port(entities));
   } else if (carrier_of(options_) == "sendcloud") {
     auto driver = sendcloud::make_driver(
@@ -75,6 +79,7 @@ void external_services::start(entity_router& entities, const cluster_admin& clus
   for (const auto channel : messaging::port_channels) {
     const auto name = name_of(channel);
     const auto keys = derive_secrets(cluster_secret);
+    if (uses_messaging_sandbox(options_, channel)) mark_as_sandbox(name);
     if (uses_messaging_sandbox(options_, channel))
       attach(name, make_sandbox_messaging_port(entities));
     else if (channel == messaging::channel::email) attach(name, messaging_.make_mail_port(keys));
@@ -100,7 +105,8 @@ external_services::make_sign_in_client() {
   return std::bind_front(&async_client::send, &add_client());
 }
 
-/// Passes calls from the node's actors to a driver that is attached while they already run.
+/// Passes calls from the node's actors to a driver that is attached while they already run. In a
+/// copy the calls stay in the outbox, so that they use up none of their attempts.
 class external_services::port_forwarder final : public external_port {
  public:
   void attach(std::unique_ptr<external_port> driver) {
@@ -109,13 +115,16 @@ class external_services::port_forwarder final : public external_port {
   }
   void perform(const std::string& key, const std::string& request, steady_instant deadline,
                callback done) override {
-    if (is_attached_) driver_->perform(key, request, deadline, std::move(done));
+    if (serves_copy && !is_sandbox) done(problem{code::provider_error, copy_refusal});
+    else if (is_attached_) driver_->perform(key, request, deadline, std::move(done));
     else done(problem{code::provider_error, "the external service is not available yet"});
   }
   std::optional<request_envelope> as_entity_request(const std::string& key,
                                                     const std::string& request) override {
     return is_attached_ ? driver_->as_entity_request(key, request) : std::nullopt;
   }
+
+  std::atomic<bool> is_sandbox{false};
 
  private:
   std::unique_ptr<external_port> driver_;
@@ -153,6 +162,10 @@ void external_services::stop() {
 
 void external_services::attach(std::string_view port, std::unique_ptr<external_port> driver) {
   ports_.at(port)->attach(std::move(driver));
+}
+
+void external_services::mark_as_sandbox(std::string_view port) {
+  ports_.at(port)->is_sandbox = true;
 }
 
 async_client& external_services::add_client(address_policy addresses) {

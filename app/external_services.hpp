@@ -55,6 +55,8 @@ class external_services {
   class port_forwarder;
 
   void attach(std::string_view port, std::unique_ptr<external_port> driver);
+  /// Call this for a port whose driver stays inside the cluster, so that it works in a copy.
+  void mark_as_sandbox(std::string_view port);
   /// Returns a new client for a service whose address the operator has configured.
   async_client& add_client(address_policy addresses = address_policy::any);
   /// Returns a new client for addresses that customers give us.

@@ -36,6 +36,7 @@
 #include "gateway/gateway.hpp"
 #include "gateway/gateway_settings.hpp"
 #include "gateway/providers/otlp_exporter.hpp"
+#include "gateway/server/copy_guard.hpp"
 #include "gateway/server/http_server.hpp"
 #include "gateway/server/http_server_settings.hpp"
 
@@ -167,7 +168,8 @@ result<done> server::start() {
   log_event(log_level::info, "market_opened",
             {{"market", market}, {"payments", payment_mode_of(options_).text()}});
   if (node_->admin().local_view()->is_money_paused())
-    log_event(log_level::warning, "money_paused", {{"detail", paused_money_advice}});
+    log_event(log_level::warning, "money_paused",
+              {{"detail", serves_copy ? copy_advice : paused_money_advice}});
   limit_charges();
   claim_picture_bucket(market);
   start_gateway(secret);
@@ -224,7 +226,8 @@ result<done> server::start_node() {
            .pause = [this](milliseconds time) { return signals_.pause(time); },
            .notify_operator = [](const std::string& sentence) { print("resalehub " + sentence); },
            .on_removed = [this](const std::string& reason) { removal_.set_reason(reason); },
-           .api_durations = &monitor_.api_durations()}));
+           .api_durations = &monitor_.api_durations(),
+           .set_is_copy = [](bool is_copy) { serves_copy = is_copy; }}));
   node_ = std::move(started);
   monitor_.attach_node(*node_);
   return done{};

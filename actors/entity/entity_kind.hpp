@@ -110,6 +110,8 @@ struct entity_kind {
   bool reads_settings = false;
   /// Adds the figures of a ledger row that an entity of this kind has stored; null if it has none.
   void (*add_ledger_figures)(std::string_view row, figure_list& figures) = nullptr;
+  /// Its timers also fire in a copy of the market, where all others wait.
+  bool has_timers_in_copy = false;
 
   /// Returns `index_rule::since_format` for the whole name of an index.
   std::uint32_t format_of_index(std::string_view index) const {

@@ -11,6 +11,7 @@
 #include <string>
 
 #include "actors/entity/entity_kind.hpp"
+#include "actors/entity/operating_record.hpp"
 #include "actors/entity/retention_times.hpp"
 #include "actors/runtime/host/clock_guard.hpp"
 #include "actors/runtime/host/disk_space.hpp"
@@ -65,7 +66,13 @@ struct host_ports {
   market_parts parts = {};
   const settings_source* settings = nullptr;  ///< see `context::settings`
   const clock_guard* guard = nullptr;  ///< the same object as `clock`; null: `clock` is trusted
+  const operating_pointer* operations = nullptr;  ///< the node replaces it atomically
 };
+
+/// Returns null in a test without a node.
+inline operating_pointer operations_of(const host_ports& ports) {
+  return ports.operations ? std::atomic_load(ports.operations) : nullptr;
+}
 
 /// Returns the time by which money moves and data is deleted: see `clock_guard::earliest`.
 inline instant earliest_time(const host_ports& ports) {

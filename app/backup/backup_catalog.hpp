@@ -15,8 +15,9 @@ struct backup_summary {
   bool is_full = true;
   /// Set for a scheduled backup: the time for which it was planned, or else its moment.
   std::optional<instant> due = {};
+  std::string writer = {};  ///< the node, and the start of the id of its cluster
 };
-RESALEHUB_DESCRIBE(backup_summary, moment, manifest, bytes, added_bytes, is_full, due)
+RESALEHUB_DESCRIBE(backup_summary, moment, manifest, bytes, added_bytes, is_full, due, writer)
 
 using backup_catalog = std::vector<backup_summary>;  ///< oldest first
 

@@ -12,12 +12,19 @@
 namespace resalehub {
 namespace {
 
-std::string describe_backups(const backup_catalog& backups) {
+/// Scripts rely on the three columns of the short form.
+std::string describe_backups(const backup_catalog& backups, bool is_long = false) {
+  text_row head{"MOMENT", "BYTES", "ADDED"};
+  if (is_long) head.insert(head.end(), {"KIND", "TAKEN", "WRITER"});
   std::vector<text_row> rows;
-  for (const auto& one : backups)
-    rows.push_back(
-        {to_rfc3339(one.moment), std::to_string(one.bytes), std::to_string(one.added_bytes)});
-  return format_table({"MOMENT", "BYTES", "ADDED"}, rows);
+  for (const auto& one : backups) {
+    rows.push_back({to_rfc3339(one.moment), std::to_string(one.bytes),
+                    std::to_string(one.added_bytes), one.is_full ? "full" : "changes",
+                    one.due ? "scheduled" : "manually",
+                    one.writer.empty() ? "unknown" : one.writer});
+    rows.back().resize(head.size());
+  }
+  return format_table(head, rows);
 }
 
 class backup_command {
@@ -34,6 +41,7 @@ class backup_command {
   result<std::string> restore(const backup_location& location,
                               const std::vector<backup_manifest>& chain);
   result<write_list> make_later_erasures(const backup_location& location,
+                                         const backup_manifest& newest,
                                          const std::vector<backup_manifest>& restored);
   result<done> read_chunks(const std::vector<backup_manifest>& chain,
                            const std::function<void(std::string_view)>& use);
@@ -57,7 +65,8 @@ result<std::string> backup_command::run() {
     if (wanted_.chosen == backup_subcommand::verify) return problem{missing->code, text};
     print_error(text);
   }
-  if (wanted_.chosen == backup_subcommand::list) return describe_backups(location.catalog());
+  if (wanted_.chosen == backup_subcommand::list)
+    return describe_backups(location.catalog(), wanted_.is_long);
 
   const auto* chosen = find_backup_at(location.catalog(), wanted_.at);
   if (chosen == nullptr) return problem{code::not_found, "No backup is that old."};
@@ -96,11 +105,16 @@ result<std::string> backup_command::restore(const backup_location& location,
     return problem{code::internal, "Restore the backup with the version that created it."};
   if (!options_.market_id->empty())
     if (auto foreign = check_same_market(chain.back(), *options_.market_id)) return *foreign;
-  TRY(erasures, make_later_erasures(location, chain));
+  TRY(intact, location.load_newest_intact());
+  const auto& newest = intact ? intact->manifest : chain.back();
+  TRY(erasures, make_later_erasures(location, newest, chain));
+  // The scripts of a market that has never run this version may expect a restore to serve at once.
+  const bool is_isolated = !newest.source.node.empty() || *options_.safeguards_enabled;
   const cluster_seed seed{.source = source,
                           .restore = restore_record{.moment = source.moment,
                                                     .restored_at = ports_.clock.now(),
-                                                    .source_cluster = source.cluster},
+                                                    .source_cluster = source.cluster,
+                                                    .is_isolated = is_isolated},
                           .import_rows = [&](state_store& state) {
                             auto read = read_chunks(
                                 chain, [&](std::string_view rows) { state.import_rows(rows); });
@@ -110,15 +124,19 @@ result<std::string> backup_command::restore(const backup_location& location,
   TRY_VOID(create_cluster(seed, options_, ports_.entropy));
   return "restored the backup of " + to_rfc3339(source.moment) +
          "; start the first node with --data-dir " + *options_.data_dir + "\n" +
-         std::string{paused_money_advice};
+         (is_isolated ? std::string{copy_advice}
+                      : "Only an older version has written these backups, so the market will send "
+                        "messages and delete pictures at once. For a rehearsal, restore again with "
+                        "--safeguards.enabled=true.\n" +
+                            std::string{paused_money_advice});
 }
 
 /// Returns outbox rows that erase the accounts which were erased between `restored` and the newest
 /// backup. The partitions deliver them as soon as they start.
 result<write_list> backup_command::make_later_erasures(
-    const backup_location& location, const std::vector<backup_manifest>& restored) {
-  TRY(newest, location.load_newest_intact());
-  TRY(missing, location.find_erasures(newest ? newest->manifest : restored.back()));
+    const backup_location& location, const backup_manifest& newest,
+    const std::vector<backup_manifest>& restored) {
+  TRY(missing, location.find_erasures(newest));
   for (const auto& one : restored)
     for (const auto& id : one.erasures) missing.erase(id);
   const auto erase =

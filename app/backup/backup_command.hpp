@@ -19,6 +19,7 @@ struct backup_options {
   /// `create` deletes all but so many of the backups that were made by hand; 0: it deletes none.
   std::size_t keep = 0;
   bool full = false;     ///< `create` copies all rows
+  bool is_long = false;  ///< `list` prints more columns
   bool stopped = false;  ///< `create` reads data_dir instead of asking a running node
   std::vector<std::string> other_folders;  ///< of further stopped nodes
 };

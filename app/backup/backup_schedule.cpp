@@ -50,9 +50,10 @@ void backup_schedule::run(node& running, const std::string& admin_address) {
 
 bool backup_schedule::may_back_up(node& running, instant due) const {
   if (!running.leads(0) || running.clock().state() != clock_state::right) return false;
-  // A restored copy first gives the original the time to show that it still uses the location.
   const auto restore = running.admin().local_view()->restore;
-  return !restore || due < restore->restored_at ||
+  if (is_copy(restore)) return false;
+  // An unconfirmed market first gives the original the time to show that it uses the location.
+  return !restore || restore->is_confirmed || due < restore->restored_at ||
          due >= restore->restored_at + 2 * *options_.backup_interval_ms;
 }
 

@@ -5,6 +5,7 @@
 #include "actors/accounts/deletion.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/runtime/host/slot_ownership.hpp"
+#include "app/console.hpp"
 #include "cluster/placement/controller.hpp"
 #include "storage/big_endian.hpp"
 
@@ -101,6 +102,7 @@ result<backup_summary> backup_writer::run() {
 
   const auto moment = manifest_.source.moment;
   manifest_.base_moment = manifest_.summary.moment = moment;
+  manifest_.summary.writer = manifest_.source.node + '@' + manifest_.source.cluster.substr(0, 8);
   if (const auto due = plan_.due)
     manifest_.summary.due = *due <= moment && moment <= *due + backup_lateness_max ? *due : moment;
   choose_parent();
@@ -115,11 +117,12 @@ std::optional<problem> backup_writer::check_previous() const {
   if (auto foreign = check_same_market(previous_->manifest, market_id_of(now.cluster_secret)))
     return foreign;
   const auto& newest = previous_->manifest.source;
-  if (plan_.due && now.restore && newest.cluster == now.restore->source_cluster &&
-      newest.moment > now.restore->restored_at)
-    return problem{code::forbidden,
-                   "The cluster from which this one was restored still writes to the backup "
-                   "location. Stop one of the two, or set another backup.location."};
+  if (plan_.due && now.restore && !now.restore->is_confirmed &&
+      newest.cluster == now.restore->source_cluster && newest.moment > now.restore->restored_at)
+    return problem{
+        code::forbidden,
+        "The cluster from which this one was restored has written to the backup location since. If "
+        "this one replaces it, run `resalehub ctl restore --confirm`."};
   return std::nullopt;
 }
 
@@ -222,6 +225,8 @@ bool is_row_of_controller(family column_family, std::string_view key) {
 result<backup_summary> write_backup(market_source& source, backup_store& store,
                                     const backup_plan& plan) {
   TRY(started, source.start());
+  if (is_copy(started.restore))
+    return problem{code::forbidden, "No backup was written. " + std::string{copy_advice}};
   TRY(location, backup_location::open(store));
   auto made = backup_writer{source, location, plan, std::move(started)}.run();
   if (!made) return made;

@@ -82,7 +82,8 @@ int run_recover(const options& set, const std::vector<std::string>& others,
   const cluster_seed seed{.source = source,
                           .restore = restore_record{.moment = source.moment,
                                                     .restored_at = ports.clock.now(),
-                                                    .source_cluster = source.cluster},
+                                                    .source_cluster = source.cluster,
+                                                    .is_isolated = true},
                           .import_rows = [&](state_store& state) {
                             return copy_market_rows(**market, true, state, ports.signals);
                           }};
@@ -90,8 +91,7 @@ int run_recover(const options& set, const std::vector<std::string>& others,
   if (!old_files) return print_error(old_files.problem().detail, exit_refused);
   return print("made a new cluster of one node from " + *set.data_dir + "\n" +
                describe_possible_loss(source.moment) + "\n" + describe_replacement(*old_files) +
-               " Never start a node of the old cluster again.\n" +
-               std::string{paused_money_advice});
+               " Never start a node of the old cluster again.\n" + std::string{copy_advice});
 }
 
 int run_go_live(const options& set, const std::vector<std::string>& others,
@@ -106,7 +106,8 @@ int run_go_live(const options& set, const std::vector<std::string>& others,
     return print_error(refused->detail, exit_refused);
   source.market.payments = wanted;
   auto restore = source.restore;
-  if (restore) restore->is_confirmed = true;  // no refund or payout is left to compare
+  // No refund or payout is left to compare, but a copy stays a copy.
+  if (restore && !restore->is_isolated) restore->is_confirmed = true;
   const auto map = source.map.version > 0 ? source.map : partition_map::initial(source.partitions);
   const cluster_seed seed{.source = source,
                           .restore = restore,

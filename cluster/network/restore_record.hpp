@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include <optional>
 #include "base/described.hpp"
 #include "base/time.hpp"
 
@@ -15,7 +16,13 @@ struct restore_record {
   std::string source_cluster;  ///< the id of the earlier cluster; empty if it is unknown
   /// An operator has compared the market with the payment provider, so refunds and payouts may run.
   bool is_confirmed = false;
+  /// Until then the market is a copy (docs/operate/backup.md). If false, only money waits.
+  bool is_isolated = false;
 };
-RESALEHUB_DESCRIBE(restore_record, moment, restored_at, source_cluster, is_confirmed)
+RESALEHUB_DESCRIBE(restore_record, moment, restored_at, source_cluster, is_confirmed, is_isolated)
+
+inline bool is_copy(const std::optional<restore_record>& restore) {
+  return restore && restore->is_isolated && !restore->is_confirmed;
+}
 
 }  // namespace resalehub

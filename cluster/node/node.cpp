@@ -286,6 +286,7 @@ result<done> real_node::load_identity() {
   if (auto known = decode_node_message(peers); known && std::holds_alternative<roster>(*known))
     known_ = std::get<roster>(std::move(*known));
   actors.join_request.restore = known_.restore;
+  ports_.set_is_copy(is_copy(known_.restore));
   return done{};
 }
 
@@ -400,6 +401,7 @@ node_actors_ports real_node::actor_ports() {
 void real_node::on_roster(const roster& known) {
   const auto self = options_.actors.self;
   addresses_.update(known, self);
+  ports_.set_is_copy(is_copy(known.restore));
   caf::anon_send(directory_writer_, known);
   for (const auto& one : known.nodes)
     if (one.node == self && one.standing == "removed")

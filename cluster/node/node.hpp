@@ -42,6 +42,9 @@ struct node_ports {
   /// thread; perhaps several times.
   std::function<void(const std::string&)> on_removed;
   const duration_histogram* api_durations = nullptr;
+  /// Called with true or false before the first actor runs, and whenever the value may have
+  /// changed.
+  std::function<void(bool)> set_is_copy = [](bool) {};
 };
 
 struct disk_state {

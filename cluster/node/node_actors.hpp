@@ -106,6 +106,9 @@ class node_actors : public entity_router, public cluster_admin, public link_list
       context_.counters.all, "resalehub_money_paused",
       "1 while refunds and payouts wait for the confirmation of a restore.",
       [this] { return local_view()->is_money_paused(); }};
+  computed_gauge copy_{context_.counters.all, "resalehub_market_is_copy",
+                       "1 while the market is a restored copy, which touches nothing outside.",
+                       [this] { return is_copy(local_view()->restore); }};
   std::unique_ptr<cluster_push_sink> pushes_;
 };
 

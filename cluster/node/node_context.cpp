@@ -73,6 +73,8 @@ node_context::node_context(const node_actors_options& given_options,
   host.parts = options.parts;
   host.settings = ports.settings;
   host.guard = &clock;
+  host.operations = &operations_;
+  publish_operations(ports.known);
   publish_view(ports.known, {});
   host.external_ports.emplace(index_rows_port_name, &index_rows);
   host.external_ports.emplace(events_port, &account_events);
@@ -128,6 +130,11 @@ void node_context::publish_view(const roster& known, const std::set<node_number>
     view.connected[other.name] = connected.contains(other.node);
   for (const auto& one : peers_of(known, 0)) view.names[one.node] = one.name;
   std::atomic_store(&view_, std::make_shared<const local_cluster_view>(std::move(view)));
+}
+
+void node_context::publish_operations(const roster& known) {
+  operating_record record{.is_copy = is_copy(known.restore)};
+  std::atomic_store(&operations_, std::make_shared<const operating_record>(std::move(record)));
 }
 
 placement::preference node_context::preference_of(keys::partition_number partition) const {

@@ -119,6 +119,7 @@ struct node_context {
 
   std::shared_ptr<const local_cluster_view> local_view() const { return std::atomic_load(&view_); }
   void publish_view(const roster& known, const std::set<node_number>& connected);
+  void publish_operations(const roster& known);
 
   const node_actors_options options;
   runtime_metrics counters;
@@ -171,6 +172,7 @@ struct node_context {
   void read_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink);
 
   std::shared_ptr<const local_cluster_view> view_;
+  operating_pointer operations_;
 };
 
 /// Answers a request with the problem `why`, without executing it.

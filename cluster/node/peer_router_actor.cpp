@@ -330,6 +330,7 @@ void peer_router_actor::update_roster(roster newer) {
       node_.active.store(one.standing == "active", std::memory_order_relaxed);
   auto peers = peers_of(roster_, node_.options.self);
   node_.clock.set_node_count(peers.size() + 1);
+  node_.publish_operations(roster_);
   node_.publish_view(roster_, connected_);
   node_.ports.node_links->set_peers(std::move(peers));
   // A node that has an outdated address of the controller's node gets the new one in this way.

@@ -9,6 +9,7 @@
 #include "gateway/pages/page_parts.hpp"
 #include "gateway/pages/shop_build.hpp"
 #include "gateway/routing/content_negotiation.hpp"
+#include "gateway/server/copy_guard.hpp"
 
 namespace resalehub {
 namespace {
@@ -155,8 +156,11 @@ std::string document_start(const page_visit& visit, served_page& page) {
   out.add(R"(<!doctype html><html lang="{}" dir="{}" data-scheme="{}">{})", texts.language(),
           texts.is_right_to_left() ? "rtl" : "ltr", scheme, frame.before_title);
   add_page_head(out, visit, page);
-  out.add(R"({}<div id="root" data-served><a class="skip" href="#main">{}</a><header class="top">)",
-          frame.before_root, texts.text("nav.skip"));
+  out.add("{}", frame.before_root);
+  // The note stands outside the root, so it stays when the shop takes over.
+  if (serves_copy) out.add(R"(<aside class="copy-note">{}</aside>)", texts.text("states.isCopy"));
+  out.add(R"(<div id="root" data-served><a class="skip" href="#main">{}</a><header class="top">)",
+          texts.text("nav.skip"));
   add_brand(out, visit);
   add_search_field(out, visit);
   add_main_navigation(out, visit);
@@ -183,6 +187,7 @@ http_response framed_page_response(const page_visit& visit, int status, served_p
                 {"Referrer-Policy", "strict-origin-when-cross-origin"},
                 {"Vary", "Accept-Language, Cookie"},
                 {"Vary", "Accept-Encoding"}};
+  if (serves_copy) out.fields.emplace_back("X-Robots-Tag", "noindex");
   out.body = document_start(visit, page);
   if (accepts_gzip(visit.request)) {
     out.body = visit.cache.compressor.compress(out.body, visit.edition->ending);

@@ -4,6 +4,7 @@
 #include <system_error>
 #include <utility>
 #include "base/text.hpp"
+#include "gateway/server/copy_guard.hpp"
 
 namespace resalehub {
 namespace {
@@ -31,8 +32,8 @@ curl_handle make_curl_multi_handle() {
 }
 
 void set_curl_target(CURL* curl, const std::string& url, milliseconds timeout,
-                     const std::string& authority_file) {
-  curl_easy_setopt(curl, CURLOPT_URL, url.c_str());
+                     const std::string& authority_file, bool is_allowed_in_copy) {
+  curl_easy_setopt(curl, CURLOPT_URL, serves_copy && !is_allowed_in_copy ? nullptr : url.c_str());
   curl_easy_setopt(curl, CURLOPT_PROXY, "");  // ignore environment variables such as http_proxy
   // Pass at least 1 ms, because 0 would mean no timeout.
   curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, std::max<long>(1, timeout.count()));
@@ -46,6 +47,7 @@ void set_curl_target(CURL* curl, const std::string& url, milliseconds timeout,
 }
 
 std::string curl_failure_reason(CURL* curl, CURLcode error, milliseconds timeout) {
+  if (error == CURLE_URL_MALFORMAT && serves_copy) return copy_refusal;
   if (error == CURLE_OPERATION_TIMEDOUT)
     return "no complete response within " + std::to_string(timeout.count()) + " ms";
   long system_error = 0;
@@ -57,7 +59,8 @@ std::string curl_failure_reason(CURL* curl, CURLcode error, milliseconds timeout
 
 curl_exchange::curl_exchange(CURL* curl, client_request request, address_policy addresses)
     : curl_(curl), request_(std::move(request)) {
-  set_curl_target(curl_, request_.url, request_.timeout, request_.authority_file);
+  set_curl_target(curl_, request_.url, request_.timeout, request_.authority_file,
+                  request_.is_allowed_in_copy);
   curl_easy_setopt(curl_, CURLOPT_WRITEFUNCTION, &receive_body);
   curl_easy_setopt(curl_, CURLOPT_WRITEDATA, this);
   if (addresses == address_policy::public_only) {

@@ -19,8 +19,9 @@ curl_handle make_curl_handle();
 curl_handle make_curl_multi_handle();
 
 /// Sets the options that HTTP and SMTP share. An empty `authority_file` trusts those of the system.
+/// In a copy of the market the request gets no address, so it fails before anything is sent.
 void set_curl_target(CURL* curl, const std::string& url, milliseconds timeout,
-                     const std::string& authority_file);
+                     const std::string& authority_file, bool is_allowed_in_copy = false);
 /// Returns why a request has failed, such as "Connection refused".
 std::string curl_failure_reason(CURL* curl, CURLcode error, milliseconds timeout);
 

@@ -157,7 +157,8 @@ class s3_bucket final : public listable_bucket {
          .fields = std::move(fields),
          .body = std::move(body),
          .timeout = timeout_,
-         .response_bytes_max = std::max(response_bytes_max, s3_error_bytes_max)},
+         .response_bytes_max = std::max(response_bytes_max, s3_error_bytes_max),
+         .is_allowed_in_copy = request.method == "GET"},
         [method = request.method, done = std::move(done)](result<client_response> response) {
           done(s3_outcome(method, std::move(response)));
         });

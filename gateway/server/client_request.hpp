@@ -31,6 +31,8 @@ struct client_request {
   std::string key_file = {};
   /// False accepts any certificate of `authority_file`, which must then be a private authority.
   bool checks_host_name = true;
+  /// The request changes nothing, and a copy of the market needs it (copy_guard.hpp).
+  bool is_allowed_in_copy = false;
 };
 
 struct client_response {

@@ -13,8 +13,14 @@
 namespace resalehub {
 namespace {
 
-/// A timer that waits because the clock has jumped is looked at again after this time.
+/// A timer that is held is looked at again after this time.
 constexpr milliseconds held_timer_pause{5000};
+
+bool is_timer_held(const entity_kind& kind, instant due, const host_ports& ports) {
+  if (kind.timers_move_money && due > earliest_time(ports)) return true;
+  const auto operations = operations_of(ports);
+  return operations && operations->is_copy && !kind.has_timers_in_copy;
+}
 
 }  // namespace
 
@@ -64,7 +70,7 @@ void entity_host::fire_timer(std::string key, std::string command) {
   if (breaker_.is_paused(request.to, now))
     return timers_.postpone(std::move(key), now + circuit_breaker::pause);
   const auto* kind = ports_.kinds(request.to.kind);
-  if (kind != nullptr && kind->timers_move_money && timer.due > earliest_time(ports_))
+  if (kind != nullptr && is_timer_held(*kind, timer.due, ports_))
     return timers_.postpone(std::move(key), now + held_timer_pause);
   // With the default settings, an ad that expires during a restart would count as no ad.
   if (kind != nullptr && waits_for_settings(*kind, ports_)) return timers_.retry_later(key);

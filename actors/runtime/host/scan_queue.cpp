@@ -76,11 +76,12 @@ void scan_queue::read_rows_and_respond(std::uint64_t number, const scan& request
   reads_.start(
       [partition = partition_, clock = ports_.clock, kinds = ports_.kinds,
        rules = ports_.index_rules, slots, now = earliest_time(ports_),
-       request](const state_store& store) -> scan_outcome {
+       operations = operations_of(ports_), request](const state_store& store) -> scan_outcome {
         if (request.deadline <= clock->steady_now())
           return problem{code::deadline_exceeded, "the scan was not served in time"};
         if (request.index == audit_index)
-          return read_audit_rows(store, partition, slots, request, kinds, now);
+          return read_audit_rows(store, partition, slots, request, kinds, now,
+                                 operations && operations->is_copy);
         if (request.index == totals_index) return read_totals_page(store, partition, request);
         if (is_personal_data_index(request.index))
           return read_personal_data(store, partition, slots, request, kinds);

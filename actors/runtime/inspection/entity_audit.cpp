@@ -111,7 +111,8 @@ audited_entity audit_again(const state_store& store, keys::partition_number part
 
 std::vector<listed_row> read_audit_rows(const state_store& store, keys::partition_number partition,
                                         slot_range slots, const scan& request,
-                                        const decltype(host_ports::kinds)& kinds, instant now) {
+                                        const decltype(host_ports::kinds)& kinds, instant now,
+                                        bool are_timers_held) {
   // The key of a row is greater than the keys of the entity's events, so the next page starts
   // there.
   const auto key_of = [&](const entity_id& id) {
@@ -163,7 +164,7 @@ std::vector<listed_row> read_audit_rows(const state_store& store, keys::partitio
                const auto owner = page.find(key_of(timer.entity));
                if (owner == page.end()) return true;
                owner->second.is_busy = true;
-               if (timer.due + timer_delay_max < now)
+               if (timer.due + timer_delay_max < now && !are_timers_held)
                  owner->second.overdue_timers.emplace_back(timer.name);
                return true;
              });

@@ -12,6 +12,7 @@ namespace resalehub {
 
 std::vector<listed_row> read_audit_rows(const state_store& store, keys::partition_number partition,
                                         slot_range slots, const scan& request,
-                                        const decltype(host_ports::kinds)& kinds, instant now);
+                                        const decltype(host_ports::kinds)& kinds, instant now,
+                                        bool are_timers_held = false);
 
 }  // namespace resalehub

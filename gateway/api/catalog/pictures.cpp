@@ -5,6 +5,7 @@
 #include "gateway/api/shared/picture_files.hpp"
 #include "gateway/auth/digest.hpp"
 #include "gateway/routing/route_templates.hpp"
+#include "gateway/server/copy_guard.hpp"
 
 namespace resalehub {
 namespace {
@@ -67,7 +68,8 @@ upload_view make_upload_address(const gateway_services& shared, const picture::s
   object_bucket::signed_upload address{.url = "/v1/uploads/" + to_text(file.id) + "/file?token=" +
                                               to_signed_text(shared.keys.upload, packed(token)),
                                        .headers = {{"content-type", file.content_type}}};
-  if (given.is_direct && shared.ports.bucket != nullptr)
+  // A copy must not let a browser write to the bucket either.
+  if (given.is_direct && shared.ports.bucket != nullptr && !serves_copy)
     address = shared.ports.bucket->sign_upload(
         picture::source_key(file.id, given.upload),
         {.media_type = file.content_type, .bytes = file.bytes, .sha256 = file.sha256}, given.at,

@@ -77,8 +77,9 @@ handler_result start_backup(request_context& context, const backup_start_body& b
       .chat_slots = context.parts().chat_slots,
       .cluster = view->cluster,
       .market = view->market,
-      .restore = view->restore,
-      .running_since = moment - (services.ports.clock.steady_now() - view->started_at)};
+      .restore = record.restore ? record.restore : view->restore,
+      .running_since = moment - (services.ports.clock.steady_now() - view->started_at),
+      .node = *services.options.set->node_name};
   if (const auto chosen = record.resizing.automatic) started.market.automatic_partitions = *chosen;
   for (std::size_t i = 0; i < paused.size(); ++i)
     if (backup_step resume{}; paused[i] && unpack(paused[i]->bytes, resume)) {
@@ -145,7 +146,8 @@ handler_result read_restore(request_context& context) {
   if (const auto& restore = record.restore)
     status = {.moment = restore->moment,
               .restored_at = restore->restored_at,
-              .money_paused = !restore->is_confirmed};
+              .money_paused = !restore->is_confirmed,
+              .is_copy = is_copy(restore)};
   co_return json_response(200, status);
 }
 
@@ -165,44 +167,47 @@ handler_result confirm_restore(request_context& context) {
 
 api_resource backup_routes() {
   using enum http_method;
-  return {.name = "Backups",
-          .description =
-              "For backups, whose data is encrypted with backup.secret, and for the time after a "
-              "restore.",
-          .example_values =
-              R"({"backup": 4711, "partition": 0, "position": 0, "since": 0, "client": 815,
+  return {
+      .name = "Backups",
+      .description =
+          "For backups, whose data is encrypted with backup.secret, and for the time after a "
+          "restore.",
+      .example_values =
+          R"({"backup": 4711, "partition": 0, "position": 0, "since": 0, "client": 815,
                             "encrypted": "q83v"})",
-          .routes = {
-              admin_route({.at = {post, "/admin/backups"},
-                           .summary = "Takes a snapshot of all partitions at one moment.",
-                           .description = "Changes wait meanwhile, at most for backup.pause_ms.",
-                           .handler = with_optional_body<start_backup>,
-                           .responses = {json_response_spec<encrypted_backup_part>()},
-                           .problems = {code::invalid_transition, code::gone}}),
-              admin_route({.at = {post, "/admin/backups/read"},
-                           .summary = "Returns the next rows of a partition's snapshot.",
-                           .handler = with_body<read_backup>,
-                           .responses = {json_response_spec<encrypted_backup_part>()},
-                           .problems = {code::invalid_transition, code::gone}}),
-              admin_route(
-                  {.at = {post, "/admin/backups/lease"},
-                   .summary = "Takes, renews or returns the right to take a backup.",
-                   .description = "One client at a time has it, for a minute after each renewal.",
-                   .handler = with_body<change_backup_lease>,
-                   .responses = {json_response_spec<empty_body>()},
-                   .problems = {code::gone},
-                   .is_routine = true}),
-              admin_route({.at = {get, "/admin/restore"},
-                           .summary = "Shows the restore from which this cluster has started.",
-                           .handler = read_restore,
-                           .responses = {json_response_spec<restore_status>()}}),
-              admin_route({.at = {post, "/admin/restore/confirm"},
-                           .summary = "Lets refunds and payouts run again after a restore.",
-                           .description = "Compare the market with the payment provider first.",
-                           .handler = confirm_restore,
-                           .responses = {json_response_spec<restore_status>()},
-                           .problems = {code::invalid_transition}}),
-          }};
+      .routes = {
+          admin_route({.at = {post, "/admin/backups"},
+                       .summary = "Takes a snapshot of all partitions at one moment.",
+                       .description = "Changes wait meanwhile, at most for backup.pause_ms.",
+                       .handler = with_optional_body<start_backup>,
+                       .responses = {json_response_spec<encrypted_backup_part>()},
+                       .problems = {code::invalid_transition, code::gone}}),
+          admin_route({.at = {post, "/admin/backups/read"},
+                       .summary = "Returns the next rows of a partition's snapshot.",
+                       .handler = with_body<read_backup>,
+                       .responses = {json_response_spec<encrypted_backup_part>()},
+                       .problems = {code::invalid_transition, code::gone}}),
+          admin_route(
+              {.at = {post, "/admin/backups/lease"},
+               .summary = "Takes, renews or returns the right to take a backup.",
+               .description = "One client at a time has it, for a minute after each renewal.",
+               .handler = with_body<change_backup_lease>,
+               .responses = {json_response_spec<empty_body>()},
+               .problems = {code::gone},
+               .is_routine = true}),
+          admin_route({.at = {get, "/admin/restore"},
+                       .summary = "Shows the restore from which this cluster has started.",
+                       .handler = read_restore,
+                       .responses = {json_response_spec<restore_status>()}}),
+          admin_route({.at = {post, "/admin/restore/confirm"},
+                       .summary = "Confirms that a restored market replaces the original.",
+                       .description =
+                           "Compare the market with the payment provider first. It then calls "
+                           "outside services, fires deadlines and takes over the backup location.",
+                       .handler = confirm_restore,
+                       .responses = {json_response_spec<restore_status>()},
+                       .problems = {code::invalid_transition}}),
+      }};
 }
 
 }  // namespace resalehub

@@ -33,9 +33,10 @@ struct started_backup {
   std::optional<restore_record> restore = {};
   std::vector<std::uint64_t> log_indexes = {};  ///< of the snapshots, by partition
   instant running_since = {};                   ///< when the responding node started
+  std::string node = {};  ///< its name; empty in a backup of version 0.3.0 or older
 };
 RESALEHUB_DESCRIBE(started_backup, backup, moment, format, partitions, cluster_secret, map,
-                   chat_slots, cluster, market, restore, log_indexes, running_since)
+                   chat_slots, cluster, market, restore, log_indexes, running_since, node)
 
 struct backup_read_body {
   backup_number backup;
@@ -58,8 +59,9 @@ struct restore_status {
   std::optional<instant> moment;  ///< null if the market was never restored
   std::optional<instant> restored_at;
   bool money_paused;
+  std::optional<bool> is_copy = false;  ///< nodes of the previous version do not send it
 };
-RESALEHUB_DESCRIBE(restore_status, moment, restored_at, money_paused)
+RESALEHUB_DESCRIBE(restore_status, moment, restored_at, money_paused, is_copy)
 
 /// A packed `started_backup` or `backup_rows`. It is encrypted, so that the admin token alone gives
 /// no access to keys and password hashes.
