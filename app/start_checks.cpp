@@ -11,6 +11,7 @@
 #include "base/log.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/node_settings.hpp"
+#include "cluster/node/other_clusters.hpp"
 #include "config/carrier_choice.hpp"
 #include "config/stage.hpp"
 #include "gateway/gateway_settings.hpp"
@@ -31,7 +32,8 @@ std::string other_payment_mode_text(const std::string& stored, bool may_be_live,
          ". Money of one mode must not move in another. " +
          (may_be_live ? "Set payments.provider and its keys as they were."
                       : "To end the trial and keep settings, people and listings, run `resalehub "
-                        "market go-live` with these options.");
+                        "market go-live` with these options. In a cluster, run it on one node "
+                        "only: the others then join that one with empty data folders.");
 }
 
 bool is_ip_address(const std::string& text) {
@@ -154,6 +156,14 @@ class start_checker {
           "unpaid_labels: Sendcloud charges for each label, but buyers pay no real money");
   }
 
+  /// Another node may have taken the market live already.
+  std::string describe_other_payment_mode(const payment_mode& stored, const payment_mode& wanted) {
+    const auto served = check_market_is_not_served(node_options_of(options_), report_.market,
+                                                   {.clock = clock_, .entropy = entropy_});
+    if (served && served->code == code::gone) return served->detail;
+    return other_payment_mode_text(stored.text(), stored.is_live(), wanted);
+  }
+
   void check_market() {
     const auto& expected = *options_.market_id;
     const bool will_join = !report_.identity && !options_.join->empty();
@@ -167,7 +177,7 @@ class start_checker {
     const auto stored = report_.identity ? report_.identity->market.payments : payment_mode{};
     if (const auto wanted = payment_mode_of(options_);
         has_valid_provider_ && stored.is_recorded() && stored != wanted)
-      report_.faults.push_back(other_payment_mode_text(stored.text(), stored.is_live(), wanted));
+      report_.faults.push_back(describe_other_payment_mode(stored, wanted));
 
     if (*options_.pictures_store == "cluster" || !has_valid_bucket_ || will_join) return;
     if (auto other = find_other_bucket_owner(options_, report_.market, clock_))

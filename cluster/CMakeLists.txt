@@ -50,6 +50,7 @@ add_library(resalehub_cluster STATIC
   node/node_context.cpp
   node/node_purge.cpp
   node/node_settings.cpp
+  node/other_clusters.cpp
   node/partition_actor.cpp
   node/partition_backup.cpp
   node/partition_sizes.cpp

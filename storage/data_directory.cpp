@@ -116,6 +116,7 @@ std::string identity_to_json(const directory_identity& identity) {
                                 {"chat_slots", identity.chat_slots},
                                 {"automatic_partitions", identity.market.automatic_partitions},
                                 {"first_format", identity.market.first_format},
+                                {"generation", identity.market.generation},
                                 {"payment_provider", identity.market.payments.provider},
                                 {"payment_mode", identity.market.payments.mode}}
              .dump(2) +
@@ -162,7 +163,8 @@ result<directory_identity> parse_identity(const std::string& path, const std::st
       .market = {.first_format = static_cast<std::uint32_t>(
                      number("first_format").value_or(oldest_data_format)),
                  .payments = {.provider = text("payment_provider"), .mode = text("payment_mode")},
-                 .automatic_partitions = automatic != json.end() && *automatic == true}};
+                 .automatic_partitions = automatic != json.end() && *automatic == true,
+                 .generation = number("generation").value_or(0)}};
 }
 
 // -- encryption -----------------------------------------------------------------------------------
@@ -222,7 +224,6 @@ class locked_directory final : public data_directory {
                                             const std::string& fresh) override;
   result<std::uint64_t> increment_start_count() override;
   result<done> save_peers(const std::string& bytes) override { return save("peers", bytes); }
-  result<std::string> peers() const override { return load("peers"); }
   result<done> save_last_purge(const std::string& bytes) override { return save("purged", bytes); }
   result<std::string> last_purge() const override { return load("purged"); }
   std::uint64_t free_bytes() const override;

@@ -81,9 +81,7 @@ class data_directory {
   virtual result<std::uint64_t> increment_start_count() = 0;
   /// Replaces the stored list of peers, and syncs it before returning.
   virtual result<done> save_peers(const std::string& bytes) = 0;
-  /// Returns the list that save_peers() stored last, or an empty text if there is none.
-  virtual result<std::string> peers() const = 0;
-  /// The same two for the record of the last purge.
+  /// The same for the record of the last purge, which is empty if there is none.
   virtual result<done> save_last_purge(const std::string& bytes) = 0;
   virtual result<std::string> last_purge() const = 0;
   /// Returns the free bytes of the file system, or UINT64_MAX if they cannot be determined.

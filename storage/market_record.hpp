@@ -33,13 +33,16 @@ struct market_record {
   payment_mode payments = {};
   /// The controller splits and merges partitions, unless an operator has decided otherwise since.
   bool automatic_partitions = false;
+  /// Orders the clusters that have served the market: each restore, recovery and end of a trial
+  /// sets a greater number. It is the time of that step, so that two restores of one backup differ.
+  std::uint64_t generation = 0;
 
   /// An older market keeps the defaults with which it has always run.
   bool has_safe_defaults() const { return first_format >= 7; }
   /// A migrated market also serves the renamed metrics under the names that its operator knows.
   bool has_old_metric_names() const { return first_format < oldest_data_format; }
 };
-RESALEHUB_DESCRIBE(market_record, first_format, payments, automatic_partitions)
+RESALEHUB_DESCRIBE(market_record, first_format, payments, automatic_partitions, generation)
 
 /// Returns the id of the market: 32 hex digits. It is a hash of the cluster's secret, which joining
 /// nodes and restores inherit, so markets and backups of every format have one.

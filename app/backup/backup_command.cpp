@@ -100,13 +100,14 @@ result<backup_summary> backup_command::create() {
 
 result<std::string> backup_command::restore(const backup_location& location,
                                             const std::vector<backup_manifest>& chain) {
-  const auto& source = chain.back().source;
+  auto source = chain.back().source;
   if (source.format < oldest_data_format || source.format > data_format)
     return problem{code::internal, "Restore the backup with the version that created it."};
   if (!options_.market_id->empty())
     if (auto foreign = check_same_market(chain.back(), *options_.market_id)) return *foreign;
   TRY(intact, location.load_newest_intact());
   const auto& newest = intact ? intact->manifest : chain.back();
+  source.market.generation = next_generation(newest.source, ports_.clock.now());
   TRY(erasures, make_later_erasures(location, newest, chain));
   // The scripts of a market that has never run this version may expect a restore to serve at once.
   const bool is_isolated = !newest.source.node.empty() || *options_.safeguards_enabled;

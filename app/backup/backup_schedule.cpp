@@ -82,6 +82,8 @@ void backup_schedule::back_up(node& running, const std::string& admin_address, i
               {{"moment", to_rfc3339(made->moment)},
                {"full", made->is_full ? "yes" : "no"},
                {"added_bytes", made->added_bytes}});
+  } else if (made.problem().code == code::market_restored) {
+    running.stop_replaced_cluster("writes its backups to " + *options_.backup_location);
   } else if (pause({})) {
     ++failures_;
     log_event(log_level::error, "backup_failed", {{"why", made.problem().detail}});

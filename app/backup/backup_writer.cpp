@@ -117,6 +117,11 @@ std::optional<problem> backup_writer::check_previous() const {
   if (auto foreign = check_same_market(previous_->manifest, market_id_of(now.cluster_secret)))
     return foreign;
   const auto& newest = previous_->manifest.source;
+  if (newest.market.generation > now.market.generation &&
+      (!newest.restore || newest.restore->is_confirmed))
+    return problem{code::market_restored,
+                   "A newer cluster of this market has taken over the backup location. To keep a "
+                   "backup of this one, set another backup.location."};
   if (plan_.due && now.restore && !now.restore->is_confirmed &&
       newest.cluster == now.restore->source_cluster && newest.moment > now.restore->restored_at)
     return problem{

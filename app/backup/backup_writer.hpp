@@ -17,7 +17,8 @@ struct backup_plan {
   std::function<std::optional<backup_catalog>(const backup_catalog&)> thin;
 };
 
-/// Fails without a change if the location belongs to another market.
+/// Fails without a change if the location belongs to another market, and with
+/// `market_restored` if it belongs to a newer cluster of this one.
 result<backup_summary> write_backup(market_source& source, backup_store& store,
                                     const backup_plan& plan);
 

@@ -17,6 +17,11 @@ struct cluster_seed {
   std::function<result<done>(state_store&)> import_rows;
 };
 
+/// Returns `market_record::generation` for a cluster that replaces the one of `replaced`.
+inline std::uint64_t next_generation(const started_backup& replaced, instant now) {
+  return std::max<std::uint64_t>(replaced.market.generation + 1, now.unix_ms);
+}
+
 std::filesystem::path absolute_data_dir(const options& set);
 
 /// Creates the data directory `path`, with the options `set` except for their data_dir.

@@ -6,6 +6,7 @@
 #include "app/console.hpp"
 #include "app/stop_signals.hpp"
 #include "cluster/node/node_settings.hpp"
+#include "cluster/node/other_clusters.hpp"
 #include "gateway/providers/payment_provider.hpp"
 
 namespace resalehub {
@@ -33,9 +34,19 @@ class row_filter final : public write_visitor {
   const std::optional<trial_rows>& removed_;
 };
 
-std::string describe_replacement(const std::string& old_files) {
+std::string describe_next_steps(const std::string& old_files) {
   return "Start this node; further nodes join it with empty data folders. The old files are in " +
          old_files + ": delete them when all is well, because erasures do not reach them.";
+}
+
+/// Returns the description of the new cluster, unless the market is still served elsewhere.
+result<started_backup> start_successor(stopped_market& market, const options& set,
+                                       const backup_ports& ports) {
+  TRY(source, market.start());
+  TRY_VOID(check_market_is_not_served(node_options_of(set), market_id_of(source.cluster_secret),
+                                      {.clock = ports.clock, .entropy = ports.entropy}));
+  source.market.generation = next_generation(source, ports.clock.now());
+  return source;
 }
 
 std::optional<problem> check_is_trial(const stopped_market& market, const payment_mode& recorded,
@@ -78,7 +89,9 @@ int run_recover(const options& set, const std::vector<std::string>& others,
                 const backup_ports& ports) {
   const auto market = stopped_market::open(set, others, ports.clock, ports.entropy);
   if (!market) return print_error(market.problem().detail, exit_refused);
-  const auto source = *(*market)->start();
+  const auto successor = start_successor(**market, set, ports);
+  if (!successor) return print_error(successor.problem().detail, exit_refused);
+  const auto& source = *successor;
   const cluster_seed seed{.source = source,
                           .restore = restore_record{.moment = source.moment,
                                                     .restored_at = ports.clock.now(),
@@ -90,7 +103,7 @@ int run_recover(const options& set, const std::vector<std::string>& others,
   const auto old_files = replace_cluster(seed, "recovery", set, ports.entropy);
   if (!old_files) return print_error(old_files.problem().detail, exit_refused);
   return print("made a new cluster of one node from " + *set.data_dir + "\n" +
-               describe_possible_loss(source.moment) + "\n" + describe_replacement(*old_files) +
+               describe_possible_loss(source.moment) + "\n" + describe_next_steps(*old_files) +
                " Never start a node of the old cluster again.\n" + std::string{copy_advice});
 }
 
@@ -100,7 +113,9 @@ int run_go_live(const options& set, const std::vector<std::string>& others,
     return print_error(keys.problem().detail);
   const auto market = stopped_market::open(set, others, ports.clock, ports.entropy);
   if (!market) return print_error(market.problem().detail, exit_refused);
-  auto source = *(*market)->start();
+  auto successor = start_successor(**market, set, ports);
+  if (!successor) return print_error(successor.problem().detail, exit_refused);
+  auto& source = *successor;
   const auto wanted = payment_mode_of(set);
   if (const auto refused = check_is_trial(**market, source.market.payments, wanted))
     return print_error(refused->detail, exit_refused);
@@ -124,7 +139,7 @@ int run_go_live(const options& set, const std::vector<std::string>& others,
                "kept. Carts, offers, coupons, the trial's orders and reviews, campaigns, earnings, "
                "invoices, tax data and payout accounts are removed, and the items that the trial "
                "has sold are in stock again.\n" +
-               describe_replacement(*old_files));
+               describe_next_steps(*old_files));
 }
 
 }  // namespace resalehub

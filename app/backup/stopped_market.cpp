@@ -8,6 +8,7 @@
 #include "actors/ports/event_rows.hpp"
 #include "actors/runtime/host/slot_ownership.hpp"
 #include "cluster/node/node_settings.hpp"
+#include "cluster/node/other_clusters.hpp"
 #include "cluster/raft/raft_group.hpp"
 
 namespace resalehub {
@@ -48,13 +49,11 @@ result<stopped_node> stopped_node::open(const std::string& path, const options& 
   settings.state_store.directory = directory->state_path();
   TRY(log, log_store::open(settings.log_store));
   TRY(state, state_store::open(settings.state_store));
-  TRY(peers, directory->peers());
-  const auto message = decode_node_message(peers);
-  const auto* known = message ? std::get_if<roster>(&*message) : nullptr;
+  TRY(known, read_roster(path));
   return stopped_node{.directory = std::move(directory),
                       .log = std::move(log),
                       .state = std::move(state),
-                      .known = known != nullptr ? *known : roster{}};
+                      .known = std::move(known)};
 }
 
 std::vector<log_entry> stopped_node::read_unapplied_entries(

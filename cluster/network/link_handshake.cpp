@@ -26,6 +26,7 @@ std::string refusal_text_for(link_fault fault) {
       return "The node's name differs from its certificate or from the cluster's record.";
     case link_fault::old_incarnation:
       return "The same node has connected from a later process: is there a copy of its data?";
+    case link_fault::duplicate_node: return std::string{duplicate_node_refusal};
     default: return "Refused: " + std::string(name_of(fault)) + ".";
   }
 }
@@ -47,7 +48,9 @@ link_fault check_peer_against_roster(const link_hello& hello, const hello_expect
   if (expected.ours.node == 0 || expected.known == nullptr) return link_fault::unknown_node;
   if (hello.node != expected.known->node) return link_fault::unknown_node;
   if (hello.name != expected.known->name) return link_fault::wrong_name;
-  if (hello.incarnation < expected.last_incarnation) return link_fault::old_incarnation;
+  // A rollback of the disk lowers the incarnation, so it only counts for nodes without `process`.
+  if (hello.process == 0 && hello.incarnation < expected.last_incarnation)
+    return link_fault::old_incarnation;
   return link_fault::none;
 }
 
@@ -80,13 +83,23 @@ link_hello make_hello(const link_identity& ours, link_fault refusal) {
           .incarnation = ours.incarnation,
           .refused = refusal == link_fault::none ? std::string{} : refusal_text_for(refusal),
           .address = ours.address,
-          .format = data_format};
+          .format = data_format,
+          .process = ours.process,
+          .market = ours.market,
+          .generation = ours.is_unconfirmed() ? 0 : ours.generation};
+}
+
+bool is_of_successor(const link_hello& hello, const link_identity& ours) {
+  return is_other_cluster(hello, ours) && hello.market == ours.market &&
+         hello.generation > ours.generation;
 }
 
 link_fault check_client_hello(const link_hello& hello, const hello_expectation& expected) {
   if (const auto fault = check_version_and_name(hello, expected); fault != link_fault::none)
     return fault;
   if (is_other_cluster(hello, expected.ours)) return link_fault::other_cluster;
+  if (expected.connected_process != 0 && hello.process != expected.connected_process)
+    return link_fault::duplicate_node;
   if (hello.node == 0) return expected.ours.node == 0 ? link_fault::unknown_node : link_fault::none;
   if (const auto fault = check_peer_against_roster(hello, expected); fault != link_fault::none)
     return fault;

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 
+#include <functional>
 #include "base/described.hpp"
 #include "cluster/network/link_metrics.hpp"
 #include "cluster/network/links.hpp"
@@ -28,6 +29,11 @@ struct link_identity {
   std::uint64_t incarnation = 0;      ///< a counter that grows with every start of the process
   std::string address = {};           ///< where other nodes connect; empty: that is not announced
   std::uint32_t peer_format_min = 0;  ///< a node with an older `link_hello::format` is refused
+  std::uint64_t process = 0;          ///< a random number of this process
+  std::string market = {};            ///< the market's id; empty until the node has joined
+  std::uint64_t generation = 0;       ///< see `market_record`
+  /// Returns true while the cluster is a restore that nobody has confirmed.
+  std::function<bool()> is_unconfirmed = [] { return false; };
 };
 
 inline constexpr std::uint32_t link_version = 1;
@@ -45,8 +51,20 @@ struct link_hello {
   std::string refused;
   std::string address = {};  ///< where the sender accepts connections of other nodes now
   std::uint32_t format = 0;  ///< the newest data format that the sender reads; 0 before format 8
+  // Nodes before format 8 do not send these three.
+  std::uint64_t process = 0;
+  std::string market = {};
+  std::uint64_t generation = 0;  ///< 0 while the cluster is unconfirmed: a copy replaces nothing
 };
-RESALEHUB_DESCRIBE(link_hello, version, cluster, node, name, incarnation, refused, address, format)
+RESALEHUB_DESCRIBE(link_hello, version, cluster, node, name, incarnation, refused, address, format,
+                   process, market, generation)
+
+inline constexpr std::string_view duplicate_node_refusal =
+    "A running process already is the node with this node.name. To add a node, give it a name of "
+    "its own and an empty data folder. To move one, stop the other process first.";
+
+/// Returns true if the sender's cluster has replaced this node's.
+bool is_of_successor(const link_hello& hello, const link_identity& ours);
 
 /// Makes this node's hello. `refusal` is the reason if the other node is refused, else `none`.
 link_hello make_hello(const link_identity& ours, link_fault refusal);
@@ -59,6 +77,8 @@ struct hello_expectation {
   const peer* known = nullptr;  ///< the peer with the hello's node number, if there is one
   /// The highest incarnation with which this peer has connected.
   std::uint64_t last_incarnation = 0;
+  /// The process that has the hello's name and is connected now, or 0.
+  std::uint64_t connected_process = 0;
 };
 /// Checks the hello of a node that dialed this one. A dialer with node number 0 may only send a
 /// join request.

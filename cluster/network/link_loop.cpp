@@ -23,10 +23,10 @@ constexpr std::int64_t searches_per_log_line = 15;
 link_loop::link_loop(link_options options, link_identity identity, link_ports ports)
     : options_(std::move(options)),
       identity_(std::move(identity)),
-      ports_(ports),
+      ports_(std::move(ports)),
       tls_(make_link_tls_context(options_.files, identity_.name)),
       keep_running_(io_.get_executor()),
-      acceptor_(io_.get_executor(), ports.clock, options_.accepts_per_s_max,
+      acceptor_(io_.get_executor(), ports_.clock, options_.accepts_per_s_max,
                 [this](link_socket socket) { accept(std::move(socket)); }),
       timer_(io_) {}
 
@@ -152,16 +152,23 @@ link_task<link_fault> link_loop::read_hello(connection from) {
   std::string_view frame;
   auto fault = co_await from->read_frame(frame);
   if (fault != link_fault::none) co_return fault;
-  co_return unpack(frame, from->hello) ? link_fault::none : link_fault::malformed;
+  if (!unpack(frame, from->hello)) co_return link_fault::malformed;
+  if (is_of_successor(from->hello, identity_)) ports_.on_successor(from->hello.address);
+  co_return link_fault::none;
 }
 
 hello_expectation link_loop::hello_expectation_for(const link_connection& from) const {
   const auto found = peers_.find(from.hello.node);
   const bool is_known = found != peers_.end();
+  auto process = from.hello.name == identity_.name ? identity_.process : 0;
+  for (const auto& [node, one] : peers_)
+    if (one.established && one.who.name == from.hello.name)
+      process = one.established->hello.process;
   return {.ours = identity_,
           .certificate_name = from.peer_certificate_name(),
           .known = is_known ? &found->second.who : nullptr,
-          .last_incarnation = is_known ? found->second.last_incarnation : 0};
+          .last_incarnation = is_known ? found->second.last_incarnation : 0,
+          .connected_process = process};
 }
 
 /// Closes a connection that was not established. The reason `none` means that a join request was
@@ -190,13 +197,14 @@ void link_loop::close_pending_connection(const connection& pending, link_fault r
 bool link_loop::establish_connection(const connection& pending) {
   const auto& hello = pending->hello;
   auto* to = find_peer_link(hello.node);
-  if (to == nullptr || to->who.name != hello.name || hello.incarnation < to->last_incarnation ||
-      pending->is_closed())
+  if (to == nullptr || to->who.name != hello.name ||
+      (hello.process == 0 && hello.incarnation < to->last_incarnation) || pending->is_closed())
     return false;
   if (to->established) disconnect(*to, link_fault::replaced);
   pending_.remove(pending);
   metrics_.half_open.store(pending_.size(), std::memory_order_relaxed);
   to->established = pending;
+  duplicate_since_us_.reset();
   to->last_incarnation = hello.incarnation;
   to->failed_dials = 0;
   to->queue->open();
@@ -366,11 +374,19 @@ link_task<link_fault> link_loop::exchange_hellos_as_client(connection to, const 
   if (!to->hello.refused.empty())
     log_event(log_level::warning, "link_refused_by_peer",
               {{"address", to->remote_address()}, {"detail", to->hello.refused}});
+  if (to->hello.refused == duplicate_node_refusal) on_refused_as_duplicate();
   auto expectation = hello_expectation_for(*to);
   expectation.known = expected;
   fault = check_server_hello(to->hello, expectation);
   if (fault == link_fault::none) learn_address(to->hello);
   co_return fault;
+}
+
+/// After a power loss, the peers take the previous process for connected until `dead_ms` is over.
+void link_loop::on_refused_as_duplicate() {
+  if (metrics_.connected > 0) return;
+  if (!duplicate_since_us_) duplicate_since_us_ = now_us();
+  if (now_us() - *duplicate_since_us_ > 3 * options_.dead_ms * 1000) ports_.on_duplicate();
 }
 
 link_task<void> link_loop::request_join(std::vector<std::string> addresses, std::string request,
@@ -409,7 +425,9 @@ link_task<result<std::string>> link_loop::request_join_from(std::string address,
   }
   fault = made->end_reason(fault);
   close_pending_connection(made, fault);
-  if (fault == link_fault::other_cluster)
+  // A restored node may still have the addresses of the earlier cluster in its option join.
+  if (fault == link_fault::other_cluster &&
+      (identity_.market.empty() || made->hello.market != identity_.market))
     co_return problem{code::forbidden, "The node at " + address + " belongs to another cluster."};
   if (fault == link_fault::protocol_error)
     co_return problem{code::shard_unavailable,
@@ -451,12 +469,12 @@ void link_loop::search_peers_without_majority(std::int64_t now) {
        {"also_trying", tried.empty() ? "nothing: list new addresses in the option join" : tried}});
 }
 
-link_task<void> link_loop::greet(std::string address, std::function<void(link_fault)> ended) {
+link_task<void> link_loop::greet(std::string address, std::function<void(greeting)> ended) {
   auto made = make_connection(link_socket(io_));
-  auto fault = co_await made->connect(std::move(address));
+  auto fault = co_await made->connect(address);
   if (fault == link_fault::none) fault = co_await exchange_hellos_as_client(made, nullptr);
   close_pending_connection(made, fault);
-  if (ended) ended(fault);
+  if (ended) ended({.address = std::move(address), .fault = fault, .hello = made->hello});
 }
 
 /// Call this only with a hello whose name matches its certificate.
@@ -514,6 +532,11 @@ void link_loop::reload_certificates() {
 
 void link_loop::maintain_peer_link(peer_link& one, std::int64_t now) {
   if (!one.established) {
+    // A successor at that address would never dial this node, nor would the peers of its double.
+    if (identity_.node < one.who.node && !identity_.market.empty() && now >= one.greet_at_us) {
+      one.greet_at_us = now + options_.search_ms * 1000;
+      spawn(greet(one.who.address, {}));
+    }
     if (identity_.node < one.who.node || one.is_dialing || now < one.dial_at_us) return;
     one.is_dialing = true;
     auto who = one.who;

@@ -48,7 +48,7 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
   void reload_certificates();
   link_task<void> request_join(std::vector<std::string> addresses, std::string request,
                                tls_links::join_callback answered);
-  link_task<void> greet(std::string address, std::function<void(link_fault)> ended);
+  link_task<void> greet(std::string address, std::function<void(greeting)> ended);
 
  private:
   using connection = std::shared_ptr<link_connection>;
@@ -59,6 +59,7 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
     connection established;  ///< the connection to the peer; null while there is none
     std::uint64_t last_incarnation = 0;
     std::int64_t dial_at_us = 0;
+    std::int64_t greet_at_us = 0;
     int failed_dials = 0;
     bool is_dialing = false;
     /// The address in the peer's last hello, if that differs from the one in `who`.
@@ -77,6 +78,7 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
   void schedule_dial(peer_link& to);
   link_task<void> dial(peer who);
   link_task<link_fault> exchange_hellos_as_client(connection to, const peer* expected);
+  void on_refused_as_duplicate();
   link_task<result<std::string>> request_join_from(std::string address, std::string request);
 
   // -- peers at new addresses ---
@@ -116,7 +118,8 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
   std::int64_t timeouts_checked_us_ = 0;
   std::int64_t files_check_at_us_ = 0;
   std::int64_t search_at_us_ = 0;
-  std::int64_t searches_ = 0;  ///< since this node last reached a majority
+  std::int64_t searches_ = 0;                       ///< since this node last reached a majority
+  std::optional<std::int64_t> duplicate_since_us_;  ///< the first refusal as a duplicate
 
   std::shared_mutex queues_mutex_;
   /// The send queue of each node. `queues_mutex_` guards the map; entries are never removed.

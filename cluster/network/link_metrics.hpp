@@ -34,12 +34,13 @@ enum class link_fault : std::uint8_t {
   connection_lost,    ///< the peer or the network closed the connection
   replaced,           ///< the same peer has made a newer connection
   unwanted,           ///< the peer was removed from the roster
+  duplicate_node,     ///< another process with the same name is connected
 };
 BOOST_DESCRIBE_ENUM(link_fault, none, no_certificate, foreign_authority, expired, wrong_name,
                     protocol_error, unexpected_tls, large_frame, malformed, other_version,
                     other_cluster, unknown_node, old_incarnation, wrong_direction, not_loopback,
                     handshake_timeout, too_many_pending, refused_by_peer, unreachable,
-                    heartbeat_timeout, connection_lost, replaced, unwanted)
+                    heartbeat_timeout, connection_lost, replaced, unwanted, duplicate_node)
 
 /// The metrics of the connections to other nodes.
 struct link_metrics {

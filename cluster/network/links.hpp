@@ -62,4 +62,13 @@ class no_links final : public links {
   bool send(node_number, lane, std::string) override { return false; }
 };
 
+/// Ignores all messages. For links without peers, which only join a cluster or greet its nodes.
+class no_op_link_listener final : public link_listener {
+ public:
+  void on_connected(node_number, std::uint64_t) override {}
+  void on_disconnected(node_number) override {}
+  void on_message(node_number, std::uint64_t, std::string) override {}
+  void on_join_request(std::string, std::string, std::function<void(std::string)>) override {}
+};
+
 }  // namespace resalehub

@@ -34,6 +34,7 @@ RESALEHUB_DESCRIBE(group_report, partition, members, leader, index, active, caug
 RESALEHUB_DESCRIBE(format_report, program, directory, delay_passed)
 RESALEHUB_DESCRIBE(node_report, leads, holds, stopping, disk_low, indexing, format, clock_wrong,
                    workers)
+RESALEHUB_DESCRIBE(cluster_replaced, evidence)
 RESALEHUB_DESCRIBE(replica_command, partition, index, kind, voters, learners, added, to)
 
 std::string encoded(const node_message& message) { return packed(message); }

@@ -236,6 +236,11 @@ struct replica_command {
   member_number to = 0;
 };
 
+/// Sent by a node that has met the successor of its cluster. Every receiver stops for good.
+struct cluster_replaced {
+  std::string evidence;  ///< where the successor was met, as the end of a sentence
+};
+
 struct known_node {
   node_number node = 0;
   std::string name;
@@ -270,7 +275,7 @@ using node_message =
     std::variant<raft_message_batch, membership_query, membership_ended, remote_request,
                  remote_responses, remote_scan, remote_rows, leadership_announcement, remote_pushes,
                  snapshot_part, snapshot_acknowledgement, node_report, replica_command, roster,
-                 idle_announcement>;
+                 idle_announcement, cluster_replaced>;
 
 std::string encoded(const node_message& message);
 /// Returns nothing if the bytes are invalid or the message is of an unknown type.

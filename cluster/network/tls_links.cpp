@@ -8,7 +8,8 @@ namespace resalehub {
 
 result<std::unique_ptr<tls_links>> tls_links::make(link_options options, link_identity identity,
                                                    link_ports ports) {
-  auto made = std::make_shared<link_loop>(std::move(options), std::move(identity), ports);
+  auto made =
+      std::make_shared<link_loop>(std::move(options), std::move(identity), std::move(ports));
   TRY_VOID(made->load_certificates());
   return std::unique_ptr<tls_links>(new tls_links(std::move(made)));
 }
@@ -47,7 +48,7 @@ void tls_links::request_join(std::vector<std::string> addresses, std::string req
   loop_->spawn(loop_->request_join(std::move(addresses), std::move(request), std::move(answered)));
 }
 
-void tls_links::greet(std::string address, std::function<void(link_fault)> ended) {
+void tls_links::greet(std::string address, std::function<void(greeting)> ended) {
   loop_->spawn(loop_->greet(std::move(address), std::move(ended)));
 }
 

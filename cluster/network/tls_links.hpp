@@ -44,6 +44,17 @@ struct link_options {
 struct link_ports {
   clock_port& clock;
   entropy_port& entropy;
+  // These two are called on the links' thread, perhaps several times.
+  /// The node at this address belongs to the cluster that has replaced this node's.
+  std::function<void(const std::string& address)> on_successor = [](const std::string&) {};
+  /// The peers keep refusing this process, because another one runs as the same node.
+  std::function<void()> on_duplicate = [] {};
+};
+
+struct greeting {
+  std::string address;
+  link_fault fault;  ///< `none` if both nodes accept each other
+  link_hello hello;  ///< without a name if none has arrived
 };
 
 class link_loop;
@@ -76,8 +87,8 @@ class tls_links final : public links {
   void request_join(std::vector<std::string> addresses, std::string request,
                     join_callback answered);
   /// Only exchanges hellos with the node at this address, within `handshake_ms`. Calls `ended` on
-  /// the links' thread, with `none` if both nodes accept each other. Any thread.
-  void greet(std::string address, std::function<void(link_fault)> ended);
+  /// the links' thread. Any thread.
+  void greet(std::string address, std::function<void(greeting)> ended);
 
   const link_metrics& metrics() const;
 

@@ -1,12 +1,10 @@
 #include "cluster/node/format_gate.hpp"
 
 #include <algorithm>
-#include <future>
+#include "cluster/node/other_clusters.hpp"
 
 namespace resalehub {
 namespace {
-
-constexpr milliseconds greeting_poll_interval{10};
 
 problem skipped_version_problem(const std::string& running, std::uint32_t retired_format) {
   return {code::forbidden,
@@ -69,19 +67,13 @@ std::optional<std::uint32_t> find_retired_format(std::uint32_t directory_format,
 std::optional<problem> check_no_older_node_runs(tls_links& links, const std::vector<peer>& peers,
                                                 std::uint32_t retired_format,
                                                 const std::function<bool(milliseconds)>& pause) {
-  std::vector<std::future<link_fault>> faults;
-  for (const auto& one : peers) {
-    auto promise = std::make_shared<std::promise<link_fault>>();
-    faults.push_back(promise->get_future());
-    links.greet(one.address, [promise](link_fault fault) { promise->set_value(fault); });
-  }
-  for (std::size_t n = 0; n < peers.size(); ++n) {
-    while (faults[n].wait_for(std::chrono::seconds{0}) != std::future_status::ready)
-      if (!pause(greeting_poll_interval))
-        return problem{code::shard_unavailable, "The node was stopped before it had started."};
-    if (faults[n].get() == link_fault::other_version)
-      return skipped_version_problem(peers[n].name, retired_format);
-  }
+  std::vector<std::string> addresses;
+  std::ranges::transform(peers, std::back_inserter(addresses), &peer::address);
+  for (const auto& one : greet_all(links, addresses))
+    if (one.fault == link_fault::other_version)
+      return skipped_version_problem(one.hello.name, retired_format);
+  if (!pause({}))
+    return problem{code::shard_unavailable, "The node was stopped before it had started."};
   return std::nullopt;
 }
 

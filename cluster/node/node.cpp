@@ -15,6 +15,7 @@
 #include "cluster/node/node_actors.hpp"
 #include "cluster/node/node_purge.hpp"
 #include "cluster/node/node_settings.hpp"
+#include "cluster/node/other_clusters.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
 #include "cluster/node/settings_follower.hpp"
@@ -49,16 +50,6 @@ result<directory_identity> make_first_node_identity(std::uint32_t partitions, ma
   identity.market = market;
   return identity;
 }
-
-/// Ignores all messages. It is used while this node joins a cluster: the node has no peers yet, so
-/// its links deliver nothing.
-class no_op_link_listener final : public link_listener {
- public:
-  void on_connected(node_number, std::uint64_t) override {}
-  void on_disconnected(node_number) override {}
-  void on_message(node_number, std::uint64_t, std::string) override {}
-  void on_join_request(std::string, std::string, std::function<void(std::string)>) override {}
-};
 
 /// Stores the list of nodes and the format in the data directory. This actor has its own thread,
 /// because no other actor may wait for the disk.
@@ -121,7 +112,10 @@ class real_node final : public node {
   push_sink& broadcast() override { return actors_->broadcast(); }
   cluster_admin& admin() override { return *actors_; }
   bool ready() const override { return actors_->ready() && ports_.settings->is_loaded(); }
-  std::string describe_outage() const override { return actors_->describe_outage(); }
+  std::string describe_outage() const override;
+  void stop_replaced_cluster(std::string evidence) override {
+    actors_->stop_replaced_cluster(std::move(evidence));
+  }
   clock_guard& clock() override { return actors_->shared_context().clock; }
   void reload_certificates() override { links_->reload_certificates(); }
   bool leads(keys::partition_number partition) const override {
@@ -149,6 +143,7 @@ class real_node final : public node {
 
   node_options options_;
   node_ports ports_;
+  const std::uint64_t process_ = ports_.entropy->next() | 1;  ///< see `link_identity`
   settings_follower settings_follower_{*ports_.settings, *ports_.pushes};
   std::unique_ptr<data_directory> directory_;
   std::unique_ptr<log_store> log_;
@@ -202,11 +197,15 @@ result<done> real_node::open() {
   TRY(combined,
       placement::combine_preferences(preferences, options_.label_rules, options_.actors.parts));
   preferences = std::move(combined);
-  TRY(links, open_links({.cluster = options_.actors.cluster,
-                         .name = options_.name,
-                         .node = options_.actors.self,
-                         .incarnation = start_count,
-                         .peer_format_min = retired_format ? data_format : 0}));
+  TRY(links,
+      open_links({.cluster = options_.actors.cluster,
+                  .name = options_.name,
+                  .node = options_.actors.self,
+                  .incarnation = start_count,
+                  .peer_format_min = retired_format ? data_format : 0,
+                  .market = market_id_of(options_.actors.secret),
+                  .generation = options_.actors.market.generation,
+                  .is_unconfirmed = [this] { return actors_->local_view()->is_money_paused(); }}));
   links_ = std::move(links);
   if (auto stores = open_stores(); !stores) return stores;
 
@@ -282,9 +281,8 @@ result<done> real_node::load_identity() {
   actors.join_request.key = to_hex(key);
   TRY(secret, directory_->load_or_create_secret("cluster", random_bytes(*ports_.entropy, 32)));
   actors.secret = std::move(secret);
-  TRY(peers, directory_->peers());
-  if (auto known = decode_node_message(peers); known && std::holds_alternative<roster>(*known))
-    known_ = std::get<roster>(std::move(*known));
+  TRY(known, read_roster(options_.directory));
+  known_ = std::move(known);
   actors.join_request.restore = known_.restore;
   ports_.set_is_copy(is_copy(known_.restore));
   return done{};
@@ -323,8 +321,15 @@ result<done> real_node::pass_gates(std::uint32_t retired_format) {
 
 /// Opens the port for other nodes, and stores the addresses of this node in its join request.
 result<std::unique_ptr<tls_links>> real_node::open_links(link_identity identity) {
-  auto links =
-      tls_links::make(options_.links, std::move(identity), {*ports_.clock, *ports_.entropy});
+  identity.process = process_;
+  link_ports ports{.clock = *ports_.clock, .entropy = *ports_.entropy};
+  if (identity.node != 0) {
+    ports.on_successor = [this](const std::string& address) {
+      stop_replaced_cluster("runs at " + address);
+    };
+    ports.on_duplicate = [this] { ports_.on_removed(std::string{duplicate_node_refusal}); };
+  }
+  auto links = tls_links::make(options_.links, std::move(identity), std::move(ports));
   if (!links) return links;
   auto port = (*links)->listen(options_.links_address, options_.links_port);
   if (!port && options_.links_port_may_change) port = (*links)->listen(options_.links_address, 0);
@@ -445,6 +450,20 @@ void real_node::update_disk_space_level() {
              {"free_bytes", free},
              {"wanted_bytes", options_.free_bytes_min},
              {"directory", options_.directory}});
+}
+
+std::string real_node::describe_outage() const {
+  auto outage = actors_->describe_outage();
+  if (outage.empty() || links_->metrics().connected > 0) return outage;
+  const auto& files = options_.links.files;
+  for (const auto& [file, days] : days_left_of_certificates())
+    if (days < 0 && (file == files.certificate || file == files.authority))
+      return "The other nodes refuse this one, because the certificate " + file +
+             " has expired. Renew it; the node needs no restart.";
+  const auto& links = links_->metrics();
+  if (links.connections == 0 && links.fault_count(link_fault::refused_by_peer) > 0)
+    return "Other nodes run, but refuse this one. Their log lines link_refused have the reason.";
+  return outage;
 }
 
 metric_list real_node::metrics() const {

@@ -178,6 +178,12 @@ void node_actors::set_disk_space_level(disk_space_level now) {
   for (const auto& partition : context_.partitions) caf::anon_send(partition, partition_flush{});
 }
 
+void node_actors::stop_replaced_cluster(std::string evidence) {
+  caf::anon_send(context_.peer_router,
+                 message_to_node{.to = context_.options.self,
+                                 .message = cluster_replaced{std::move(evidence)}});
+}
+
 node_actors::queue_lengths node_actors::partition_queue_lengths() const {
   queue_lengths lengths;
   for (const auto& queue : context_.partition_queues) {

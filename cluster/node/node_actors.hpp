@@ -71,6 +71,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   /// Returns a sentence for the operator if a clock or missing nodes keep this node from serving.
   std::string describe_outage() const;
   void set_disk_space_level(disk_space_level now);
+  void stop_replaced_cluster(std::string evidence);  ///< see `cluster_replaced`
   node_context& shared_context() { return context_; }
   const runtime_metrics& metrics() const { return context_.counters; }
   const partition_actor_list& partition_actors() const { return context_.partitions; }

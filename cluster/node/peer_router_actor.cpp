@@ -5,7 +5,9 @@
 #include <caf/send.hpp>
 #include <utility>
 
+#include "base/log.hpp"
 #include "cluster/node/format_gate.hpp"
+#include "cluster/node/other_clusters.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "search/index_service.hpp"
 
@@ -475,6 +477,14 @@ void peer_router_actor::handle_message(node_number from, idle_announcement& anno
 void peer_router_actor::handle_message(node_number from, roster& newer) {
   if (newer.map.version < roster_.map.version) (void)send(from, roster_);
   update_roster(std::move(newer));
+}
+
+void peer_router_actor::handle_message(node_number, cluster_replaced& news) {
+  if (std::exchange(is_replaced_, true)) return;
+  send_to_all(news);
+  const auto sentence = describe_replacement(news.evidence);
+  log_event(log_level::error, "cluster_replaced", {{"detail", sentence}});
+  node_.ports.on_barred(sentence);
 }
 
 }  // namespace resalehub

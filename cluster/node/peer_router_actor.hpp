@@ -111,6 +111,7 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   void handle_message(node_number from, node_report& report);
   void handle_message(node_number from, roster& newer);
   void handle_message(node_number from, idle_announcement& announcement);
+  void handle_message(node_number from, cluster_replaced& news);
   template <class Message>
   void forward_to_partition(keys::partition_number partition, Message message);
 
@@ -132,6 +133,7 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   std::map<node_number, std::shared_ptr<response_sink>> response_sinks_;
   clock_state clock_state_ = clock_state::right;  ///< as the partitions last saw it
   int ticks_ = 0;
+  bool is_replaced_ = false;
 };
 
 }  // namespace resalehub

@@ -233,9 +233,10 @@ TEST_CASE("the list of known peers is stored", "[data_directory]") {
   {
     const auto directory = open(temporary.path);
     REQUIRE(directory.ok());
-    CHECK((*directory)->peers().value().empty());
+    CHECK(!read_whole_file(std::string{temporary.path} + "/peers").value());
     REQUIRE((*directory)->save_peers("some").ok());
     REQUIRE((*directory)->save_peers(std::string("n1\0n2", 5)).ok());
   }
-  CHECK((*open(temporary.path))->peers().value() == std::string("n1\0n2", 5));
+  CHECK(read_whole_file(std::string{temporary.path} + "/peers").value().value() ==
+        std::string("n1\0n2", 5));
 }
