@@ -51,6 +51,7 @@ add_library(resalehub_cluster STATIC
   node/node_purge.cpp
   node/node_settings.cpp
   node/other_clusters.cpp
+  node/outage_watch.cpp
   node/partition_actor.cpp
   node/partition_backup.cpp
   node/partition_sizes.cpp

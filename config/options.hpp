@@ -93,6 +93,12 @@ struct options {
       {0, no_limit},
       "After the clock of a single node, or of most nodes, has jumped, deadlines that move money "
       "follow the earlier time for this long, or until a node is restarted."};
+  option<milliseconds> clock_outage_ms{all,
+                                       "clock.outage_ms",
+                                       3'600'000,
+                                       {0, no_limit},
+                                       "If the market was out for longer, the deadlines that count "
+                                       "against a person are extended by that time. 0: never."};
 
   // -- retention: a market that is older than data format 7 keeps everything unless these are set
   // --

@@ -67,7 +67,8 @@ OPTIONS = {"log.requests": "false", "limits.signup_per_min": 1000, "limits.login
            "limits.rooms_per_h": 1000, "limits.messages_per_min": 1000,
            "limits.requests_per_s": 10_000}
 # Deadlines that move money follow each jump of the clock at once, and sessions outlast the history.
-PAST_OPTIONS = OPTIONS | {"clock.jump_hold_ms": 0, "auth.refresh_ms": 100 * 86_400_000}
+PAST_OPTIONS = OPTIONS | {"clock.jump_hold_ms": 0, "clock.outage_ms": 0,
+                          "auth.refresh_ms": 100 * 86_400_000}
 # With any other option, a node may reach a service that has the real time.
 HARMLESS_OPTIONS = ("data_dir", "http.address", "http.port", "admin.address", "admin.port",
                     "links.port", "log.", "limits.", "auth.argon2_")

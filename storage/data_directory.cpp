@@ -214,6 +214,7 @@ class locked_directory final : public data_directory {
     identity_.market.payments = payments;
     return save("identity", identity_to_json(identity_));
   }
+  const std::string& path() const override { return path_; }
   std::string log_path() const override { return path_ + "/log"; }
   std::string state_path() const override { return path_ + "/state"; }
   rocksdb::Env* env() const override { return env_.get(); }

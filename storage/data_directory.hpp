@@ -7,6 +7,7 @@
 ///   <directory>/identity   cluster id, node id, format, partitions, market_record (JSON)
 ///   <directory>/starts     how often a node was started from it
 ///   <directory>/peers      the nodes of the cluster, as last known to this one
+///   <directory>/clock      when the market last served (cluster/node/outage_watch.hpp)
 ///   <directory>/lock       locked while a process uses the directory
 ///   <directory>/log/       log_store
 ///   <directory>/state/     state_store
@@ -67,6 +68,7 @@ class data_directory {
   virtual result<done> upgrade_format() = 0;
   /// Replaces the recorded payment mode, and syncs it. Call it only while no node runs.
   virtual result<done> record_payments(const payment_mode& payments) = 0;
+  virtual const std::string& path() const = 0;
   virtual std::string log_path() const = 0;
   virtual std::string state_path() const = 0;
   /// Returns `store_options::env` for both stores, which must not outlive this directory.

@@ -125,18 +125,21 @@ decision<event> follow_up(draft d) {
       rating.is_on && std::ranges::any_of(rating.years, &yearly_sales::rated_year::is_reportable);
   const bool is_near =
       rating.is_on && !rating.years.empty() && rating.years.back().year >= this_year;
+  const auto next_step_at = [&] {
+    return s.next_step_at + d.ctx.time_lost_since(s.next_step_at - step_interval);
+  };
   if (!is_reportable) end_hold(d);
   if (!is_reportable && !is_near) {
     if (s.phase == phase::requested) d.add(request_withdrawn{});
   } else if (s.phase == phase::idle) {
     d.add(requested{now + step_interval});
-  } else if (s.phase == phase::requested && now >= s.next_step_at) {
+  } else if (s.phase == phase::requested && now >= next_step_at()) {
     if (s.reminders < reminders_needed) d.add(reminded{now + step_interval});
     else if (is_reportable) start_hold(d);
   }
   if (s.phase == phase::requested) {
     const auto at =
-        s.next_step_at > now ? s.next_step_at : yearly_sales::start_of_year(this_year + 1);
+        next_step_at() > now ? next_step_at() : yearly_sales::start_of_year(this_year + 1);
     d.add_effect(set_timer_at<command>("proceed", at, proceed{}));
   }
   return std::move(d.made);

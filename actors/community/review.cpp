@@ -74,6 +74,11 @@ constexpr auto table = make_state_machine<phase>({
 
 constexpr const char* deadline_timer = "deadline";
 
+std::optional<instant> deadline_after_outages(const state& s, const context& ctx) {
+  if (!s.deadline) return std::nullopt;
+  return *s.deadline + ctx.time_lost_since(*s.deadline - blind_time);
+}
+
 bool is_written(const state& s) {
   return s.phase == phase::submitted_hidden || s.phase == phase::published;
 }
@@ -144,6 +149,8 @@ result<decision<event>> handle(const state& s, const report_final& c, const cont
 
 result<decision<event>> handle(const state& s, const expire& c, const context& ctx) {
   if (s.phase != phase::awaited) return decision<event>{};
+  if (const auto due = deadline_after_outages(s, ctx); due && due != s.deadline && ctx.now < *due)
+    return decision<event>{.effects = {set_timer_at<command>(deadline_timer, *due, c)}};
   return decision<event>{.events = {expired{}},
                          .effects = {send_to<command>(c.counterpart, report_final{ctx.now})}};
 }
@@ -264,7 +271,7 @@ view view_of(const state& s, const entity_id& viewer) {
 
 result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (is_one_of<read_progress>(q))
-    return reply_value{progress{.phase = s.phase, .deadline = s.deadline}};
+    return reply_value{progress{.phase = s.phase, .deadline = deadline_after_outages(s, ctx)}};
   if (!may_see(s, ctx.caller)) return entity_not_found();
   if (is_one_of<read>(q)) return reply_value{view_of(s, ctx.caller)};
   const auto item = std::get<moderation::read_reported>(q).item;

@@ -28,4 +28,12 @@ ulid context::make_unique_ulid(std::uint64_t number) const {
   return make_ulid(now, high, low);
 }
 
+milliseconds context::time_lost_since(instant start) const {
+  milliseconds lost{0};
+  if (operations)
+    for (const auto& [from, until] : operations->outages)
+      if (until > start) lost += until - std::max(from, start);
+  return lost;
+}
+
 }  // namespace resalehub

@@ -35,6 +35,7 @@
 #include "actors/entity/caller.hpp"
 #include "actors/entity/figures.hpp"
 #include "actors/entity/market_parts.hpp"
+#include "actors/entity/operating_record.hpp"
 #include "actors/entity/personal_data.hpp"
 #include "actors/entity/protocol.hpp"
 #include "actors/entity/settings_source.hpp"
@@ -64,6 +65,7 @@ struct context {
   /// The node's copy of the market's settings, which may be a second old. Null in a test without
   /// settings: there are then no fields, no fee rules and no restrictions.
   settings_pointer settings = {};
+  operating_pointer operations = {};  ///< null in a test without a node
 
   /// Makes a new id in this slot. A decision that makes several ids must pass a different `number`
   /// for each.
@@ -72,6 +74,9 @@ struct context {
     return Id{slot, make_unique_ulid(number)};
   }
   ulid make_unique_ulid(std::uint64_t number) const;
+  /// Returns for how long the market has been out since that time. Add it to a period in which a
+  /// person has to act.
+  milliseconds time_lost_since(instant start) const;
   bool is_from(const senders& allowed) const { return allowed.includes(caller, self); }
   bool has_version_conflict() const { return expected_version.value_or(version) != version; }
 };

@@ -11,8 +11,24 @@
 
 namespace resalehub {
 
+/// A time in which nobody could use the market.
+struct outage {
+  instant from;
+  instant until;
+};
+RESALEHUB_DESCRIBE(outage, from, until)
+
+/// The event with which an entity extends its deadline (outage_rules.hpp).
+struct outages_counted {
+  milliseconds lost{};
+  instant until;  ///< the end of the last outage that is included
+};
+RESALEHUB_DESCRIBE(outages_counted, lost, until)
+
 struct operating_record {
-  bool is_copy = false;  ///< the market was restored, and nobody has confirmed that yet
+  bool is_copy = false;              ///< the market was restored, and nobody has confirmed that yet
+  bool is_in_outage = false;         ///< an outage is not in `outages` yet, so no timer may fire
+  std::vector<outage> outages = {};  ///< oldest first; none before data format 8
 };
 
 using operating_pointer = std::shared_ptr<const operating_record>;

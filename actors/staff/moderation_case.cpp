@@ -303,7 +303,7 @@ decision_result handle(const state& s, const appeal& c, const context& ctx) {
   if (s.appeal_text == c.body.text && s.phase == phase::appealed) return decision<event>{};
   TRY_VOID(table.next(s.phase, c, role::owner));
   const auto deadline = appeal_deadline(s);
-  if (!deadline || (!is_passed_on && ctx.now > *deadline))
+  if (!deadline || (!is_passed_on && ctx.now > *deadline + ctx.time_lost_since(s.first_ruling->at)))
     return invalid_transition_problem(action<appeal>, name_of(s.phase), {});
   decision<event> d{.events = {appealed{.text = c.body.text, .at = ctx.now}}};
   if (!is_passed_on) advance_restriction(s, restriction::phase::appealed, c.body.text, d);

@@ -103,7 +103,8 @@ result<decision<event>> handle(const state& s, const appeal& c, const context& c
   if (!speaks_for_person(s, ctx)) return entity_not_found();
   if (s.appeal_text == c.body.text) return decision<event>{};
   TRY_VOID(table.next(s.status, c, role::owner));
-  if (const auto deadline = appeal_deadline(s); !deadline || ctx.now > *deadline)
+  if (const auto deadline = appeal_deadline(s);
+      !deadline || ctx.now > *deadline + ctx.time_lost_since(s.created_at))
     return invalid_transition_problem(action<appeal>, name_of(s.status), {});
   decision<event> d{
       .events = {

@@ -6,6 +6,7 @@
 #include "actors/accounts/staff_alert.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/decision_draft.hpp"
+#include "actors/entity/outage_rules.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -164,6 +165,11 @@ void apply_event(state& s, const decided& e) {
 void apply_event(state& s, const appeal_waived& e) {
   s.last_action = action<accept_decision>;
   s.may_appeal.erase(e.by);
+}
+void apply_event(state& s, const outages_counted& e) {
+  s.outages_until = e.until;
+  s.deadline = s.deadline + e.lost;
+  s.terms.limit_ms += e.lost;
 }
 void apply_event(state& s, const became_final&) { s.phase = phase::closed; }
 void apply_event(state& s, const order_reported& e) { s.reported = e.report; }
@@ -391,10 +397,7 @@ order::command outcome_for_order(const state& s) {
 }
 
 void add_effects_of_change(const state& before, const state& s, std::vector<effect>& effects) {
-  if (const auto due = expiry_of(s); due != expiry_of(before)) {
-    if (due) effects.push_back(set_timer_at<command>("deadline", *due, expire{*due}));
-    else effects.push_back(cancel_timer{"deadline"});
-  }
+  if (expiry_of(s) != expiry_of(before)) effects.push_back(deadline_timer(s));
   // A late report sends the outcome again. The order ignores that, because it is not disputed then.
   if (has_ended(s) && !s.reported.is_chargeback_open)
     effects.push_back(send_to<order::command>(s.details.order_id, outcome_for_order(s)));
@@ -420,7 +423,8 @@ RESALEHUB_SENDERS(
     sent<open, report_order>{sent_by::entity<order_id>},
     sent<expire, receive_answer>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+static result<decision<event>> decide_command(const state& s, const command& c,
+                                              const context& ctx) {
   draft d{{.s = s, .ctx = ctx}, role::system, action_of(c)};
   if (is_one_of<open, report_order, expire, receive_answer>(c)) {
     d.made.reply = empty_reply();
@@ -444,6 +448,22 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
     alert_staff_of_change(s, d);
   }
   return std::move(d.made);
+}
+
+std::optional<instant> open_since(const state& s) {
+  return deadline_of(s) ? std::optional{s.details.opened_at} : std::nullopt;
+}
+
+effect deadline_timer(const state& s) {
+  if (const auto due = expiry_of(s)) return set_timer_at<command>("deadline", *due, expire{*due});
+  return cancel_timer{"deadline"};
+}
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  return outage_rules<state, event, apply>::decide(
+      s, ctx, [&](const state& extended, const context& later) {
+        return decide_command(extended, c, later);
+      });
 }
 
 // -- ask, show, index -----------------------------------------------------------------------------
@@ -481,7 +501,9 @@ std::string push_body_json(const state& s) {
 result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (!role_of(s, ctx.caller)) return entity_not_found();
   const auto* wanted = std::get_if<read_photo>(&q);
-  if (wanted == nullptr) return reply_value{view_of(s, ctx.caller)};
+  if (wanted == nullptr)
+    return outage_rules<state, event, apply>::ask(
+        s, ctx, [&](const state& extended) { return reply_value{view_of(extended, ctx.caller)}; });
   if (wanted->number == 0 || wanted->number > s.photos.size()) return entity_not_found();
   return reply_value{s.photos[wanted->number - 1]};
 }

@@ -142,10 +142,13 @@ struct state {
   std::uint64_t version = 0;
   std::vector<photo> photos;  ///< numbered from 1
   std::set<role> asked;       ///< the sides that have written nothing since a question to them
+  since_format<8, instant> outages_until = {};  ///< see outage_rules.hpp
   static constexpr std::string_view packed_only_if_set[] = {"photos", "asked"};
 };
 RESALEHUB_DESCRIBE(state, details, terms, phase, last_action, deadline, proposals, authors,
-                   resolution, may_appeal, reported, version, photos, asked)
+                   resolution, may_appeal, reported, version, photos, asked, outages_until)
+std::optional<instant> open_since(const state& s);
+effect deadline_timer(const state& s);
 
 // -- commands: people get the view, the order and the timer an empty reply ------------------------
 
@@ -229,7 +232,7 @@ struct question_asked {
 };
 using event =
     std::variant<opened, referred, advanced, statement_added, proposed, decided, appeal_waived,
-                 became_final, order_reported, photos_added, question_asked>;
+                 became_final, order_reported, photos_added, question_asked, outages_counted>;
 RESALEHUB_DESCRIBE(question_asked, to)
 RESALEHUB_DESCRIBE(photos_added, photos)
 RESALEHUB_DESCRIBE(opened, details, terms)

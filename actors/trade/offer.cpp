@@ -2,6 +2,7 @@
 
 #include "actors/catalog/delivery_ways.hpp"
 #include "actors/entity/channels.hpp"
+#include "actors/entity/outage_rules.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -346,7 +347,8 @@ RESALEHUB_SENDERS(sent<make, counter, accept, reject, withdraw>{sent_by::person}
                   sent<end_trade>{sent_by::entity<departure::departure_id>},
                   sent<expire, receive_answer>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+static result<decision<event>> decide_command(const state& s, const command& c,
+                                              const context& ctx) {
   if (!may_send(c, role_of(s, ctx.caller))) return entity_not_found();
   auto d = visit_one([&](const auto& one) { return handle(s, one, ctx); }, c);
   if (d && !user_id::has_same_kind(ctx.caller)) d->reply = empty_reply();
@@ -359,6 +361,21 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
     room::announce_offer(ctx, about.listing.listing_id, about.buyer, about.listing.seller_id,
                          d->effects);
   return d;
+}
+
+std::optional<instant> open_since(const state& s) {
+  const bool is_open = s.phase == phase::checking_out || s.phase == phase::accepting ||
+                       table.next_phase(s.phase, action<expire>, role::system);
+  return is_open ? std::optional{s.proposals.front().at} : std::nullopt;
+}
+
+effect deadline_timer(const state& s) { return expire_at(s.expires_at); }
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  return outage_rules<state, event, apply>::decide(
+      s, ctx, [&](const state& extended, const context& later) {
+        return decide_command(extended, c, later);
+      });
 }
 
 // -- apply ----------------------------------------------------------------------------------------
@@ -398,6 +415,10 @@ void apply_event(state& s, const checkout_attached& e) {
 void apply_event(state& s, const checkout_detached&) {
   s.phase = phase::accepted;
   s.checkout.reset();
+}
+void apply_event(state& s, const outages_counted& e) {
+  s.outages_until = e.until;
+  s.expires_at = s.expires_at + e.lost;
 }
 void apply_event(state& s, const ended& e) { end_accepting(s, e.phase); }
 
@@ -457,10 +478,14 @@ std::string push_body_json(const state& s) {
 
 result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   const auto who = role_of(s, ctx.caller);
-  if (std::holds_alternative<read>(q) && is_party(who)) return reply_value{view_of(s, ctx.caller)};
-  if (who != role::buyer) return entity_not_found();
-  TRY_VOID(check_purchasable(s, ctx.now));
-  return reply_value{agreed_items{items_at_latest_proposal(s)}};
+  return outage_rules<state, event, apply>::ask(
+      s, ctx, [&](const state& extended) -> result<reply_value> {
+        if (std::holds_alternative<read>(q) && is_party(who))
+          return reply_value{view_of(extended, ctx.caller)};
+        if (who != role::buyer) return entity_not_found();
+        TRY_VOID(check_purchasable(extended, ctx.now));
+        return reply_value{agreed_items{items_at_latest_proposal(s)}};
+      });
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {

@@ -105,10 +105,13 @@ struct state {
   std::uint64_t version = 0;
   /// In the phase `accepting`: the positions of the items that are reserved so far.
   std::set<std::uint32_t> held_items = {};
+  since_format<8, instant> outages_until = {};  ///< see outage_rules.hpp
   static constexpr std::string_view packed_only_if_set[] = {"others", "held_items"};
 };
 RESALEHUB_DESCRIBE(state, subject, phase, proposals, expires_at, attempt, waiting, checkout,
-                   checkout_round, version, held_items)
+                   checkout_round, version, held_items, outages_until)
+std::optional<instant> open_since(const state& s);
+effect deadline_timer(const state& s);
 
 // -- commands of buyer and seller: the reply is the view ------------------------------------------
 
@@ -171,9 +174,9 @@ struct ended {
   offer::phase phase;
   role by;
 };
-using event =
-    std::variant<made, countered, accepting_started, accepted, returned_to_seller,
-                 returned_to_buyer, checkout_attached, checkout_detached, ended, item_held>;
+using event = std::variant<made, countered, accepting_started, accepted, returned_to_seller,
+                           returned_to_buyer, checkout_attached, checkout_detached, ended,
+                           item_held, outages_counted>;
 RESALEHUB_DESCRIBE(made, subject, proposal)
 RESALEHUB_DESCRIBE(countered, proposal)
 RESALEHUB_DESCRIBE(accepting_started, waiting)

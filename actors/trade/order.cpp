@@ -4,6 +4,7 @@
 
 #include "actors/accounts/picture_use.hpp"
 #include "actors/entity/channels.hpp"
+#include "actors/entity/outage_rules.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/staff_list.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -306,14 +307,8 @@ push update_for(const state& s, const user_id& side, role who) {
 
 void add_effects_of_change(const state& before, const state& s, const context& ctx,
                            std::vector<effect>& effects) {
-  // One timer serves first the reminder and then the deadline.
-  if (s.reminder != before.reminder || s.deadline != before.deadline) {
-    if (s.reminder)
-      effects.push_back(set_timer_at<command>("next", *s.reminder, remind{*s.reminder}));
-    else if (s.deadline)
-      effects.push_back(set_timer_at<command>("next", *s.deadline, expire{*s.deadline}));
-    else effects.push_back(cancel_timer{"next"});
-  }
+  if (s.reminder != before.reminder || s.deadline != before.deadline)
+    effects.push_back(deadline_timer(s));
   const auto old_sale = sale_of(before);
   const auto sale = sale_of(s);
   ledger::post_sale(effects, ctx, old_sale, sale, s.details.buyer);
@@ -348,7 +343,8 @@ RESALEHUB_SENDERS(
     sent<remind, expire, receive_answer, ask_for_credit_again>{sent_by::self},
     sent<adopt>{sent_by::operator_})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+static result<decision<event>> decide_command(const state& s, const command& c,
+                                              const context& ctx) {
   const auto who = sender_role(s, c, ctx);
   if (!who) return entity_not_found();
   if (s.imported) return keep_imported_order(s, *who);
@@ -380,6 +376,25 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   report_consequences(s, d);
   add_effects_of_change(s, d.s, ctx, d.made.effects);
   return std::move(d.made);
+}
+
+std::optional<instant> open_since(const state& s) {
+  if (!s.deadline && s.phase != phase::disputed) return std::nullopt;
+  return s.details.placed_at;
+}
+
+/// One timer serves first the reminder and then the deadline.
+effect deadline_timer(const state& s) {
+  if (s.reminder) return set_timer_at<command>("next", *s.reminder, remind{*s.reminder});
+  if (s.deadline) return set_timer_at<command>("next", *s.deadline, expire{*s.deadline});
+  return cancel_timer{"next"};
+}
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  return outage_rules<state, event, apply>::decide(
+      s, ctx, [&](const state& extended, const context& later) {
+        return decide_command(extended, c, later);
+      });
 }
 
 // -- kind -----------------------------------------------------------------------------------------

@@ -257,6 +257,8 @@ struct state {
   /// The bundle discount that each unrefunded piece of a line has lost, in minor units.
   since_format<8, quantities> surcharges;
   since_format<8, credit_state> credit;
+  since_format<8, instant> outages_until = {};       ///< see outage_rules.hpp
+  since_format<8, milliseconds> lost_since_receipt;  ///< extends the time for returns
   static constexpr std::string_view packed_only_if_set[] = {
       "counts_parts", "charged_back_items", "claim",   "return_address",
       "labels",       "withdrawals",        "imported"};
@@ -265,7 +267,10 @@ RESALEHUB_DESCRIBE(state, id, checkout, details, phase, last_action, deadline, r
                    shipment, pickup_code, wrong_codes, latest_return, disputes, disputed_items,
                    undisputed_amount, refunded_items, reported, version, counts_parts,
                    refunded_shipping, charged_back_items, claim, return_address, labels,
-                   withdrawals, imported, parts_by_refund, surcharges, credit)
+                   withdrawals, imported, parts_by_refund, surcharges, credit, outages_until,
+                   lost_since_receipt)
+std::optional<instant> open_since(const state& s);
+effect deadline_timer(const state& s);
 /// Defined in actors/office/totals.cpp.
 void add_figures(const state& s, figure_list& figures);
 
@@ -466,7 +471,7 @@ using event =
                  money_moved, ended_by_chargeback, sale_restored, claim_changed, inquiry_opened,
                  return_address_set, labels_changed, withdrawn, withdrawals_taken_up,
                  withdrawal_carried_out, adopted, parts_assigned, bundle_recounted, credit_changed,
-                 refund_delayed, cancelled_label_used>;
+                 refund_delayed, cancelled_label_used, outages_counted>;
 RESALEHUB_DESCRIBE(parts_assigned, refund, parts)
 RESALEHUB_DESCRIBE(bundle_recounted, surcharges)
 RESALEHUB_DESCRIBE(adopted, id, past, first_version)

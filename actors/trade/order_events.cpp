@@ -24,7 +24,8 @@ using order::apply_event;  // the overloads below would hide those of the other 
 /// An order can be received without that milestone, through a return or a dispute. A further return
 /// does not start the period again.
 instant start_of_return_period(const state& s, instant now) {
-  if (const auto received_at = first_time_of(s, milestone::received)) return *received_at;
+  if (const auto received_at = first_time_of(s, milestone::received))
+    return *received_at + s.lost_since_receipt.value_or(milliseconds{0});
   if (count_of(s, milestone::return_requested) < 2) return now;
   return std::min(first_time_of(s, milestone::return_cancelled).value_or(now),
                   first_time_of(s, milestone::returned).value_or(now));
@@ -94,6 +95,13 @@ void apply_event(state& s, const fully_refunded& e) {
 void apply_event(state& s, const reminded& e) {
   s.history.push_back(e.entry);
   s.reminder.reset();
+}
+void apply_event(state& s, const outages_counted& e) {
+  s.outages_until = e.until;
+  if (s.deadline) s.deadline = *s.deadline + e.lost;
+  if (s.reminder) s.reminder = *s.reminder + e.lost;
+  if (first_time_of(s, milestone::received))
+    s.lost_since_receipt = s.lost_since_receipt.value_or(milliseconds{0}) + e.lost;
 }
 void apply_event(state& s, const shipment_recorded& e) { s.shipment = e.shipment; }
 void apply_event(state& s, const wrong_code_entered& e) { s.wrong_codes.insert(e.code); }

@@ -1,5 +1,6 @@
 #include "actors/trade/order_view.hpp"
 
+#include "actors/entity/outage_rules.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/trade/history/order_adoption.hpp"
 #include "actors/trade/order_amounts.hpp"
@@ -159,7 +160,8 @@ result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   }
   if (std::holds_alternative<read_history>(q)) return reply_value{s.history};
   if (std::holds_alternative<read_sources>(q)) return reply_value{sources_of(s)};
-  return reply_value{view_of(s, ctx.caller)};
+  return outage_rules<state, event, apply>::ask(
+      s, ctx, [&](const state& extended) { return reply_value{view_of(extended, ctx.caller)}; });
 }
 
 }  // namespace resalehub::order

@@ -3,6 +3,7 @@
 #include "cluster/network/node_messages.hpp"
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
+#include "cluster/node/outage_watch.hpp"
 
 namespace resalehub {
 namespace {
@@ -64,6 +65,11 @@ result<done> fill_data_directory(const std::string& path, const cluster_seed& se
 
   roster known;
   known.restore = seed.restore;
+  known.outages = source.outages;
+  // The time until the confirmation is an outage. A recovered node knows best when that began.
+  if (is_copy(seed.restore))
+    write_clock_record(path,
+                       read_clock_record(*set.data_dir).value_or(clock_record{source.moment}));
   if (source.map.version > 0) known.map = source.map;
   for (auto& group : known.map.added)
     group.founders.assign(1, static_cast<node_number>(identity.node));

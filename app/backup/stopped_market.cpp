@@ -122,7 +122,8 @@ result<std::unique_ptr<stopped_market>> stopped_market::open(const options& set,
                           .cluster = identity.cluster,
                           .market = identity.market,
                           .restore = market->first_node().known.restore,
-                          .node = *set.node_name};
+                          .node = *set.node_name,
+                          .outages = market->first_node().known.outages};
   const auto newest = std::ranges::max_element(
       market->nodes_, {}, [](const stopped_node& node) { return node.known.version; });
   if (const auto& chosen = newest->known.automatic_partitions)

@@ -26,7 +26,7 @@ RESALEHUB_DESCRIBE(remote_responses, answers)
 RESALEHUB_DESCRIBE(remote_scan, ticket, index, from, to, descending, limit, linearizable,
                    partitions, remaining_ms, search, accepts_stale, query, slot, map_version, slots)
 RESALEHUB_DESCRIBE(remote_rows, ticket, rows, refused, redirect, age)
-RESALEHUB_DESCRIBE(leadership_announcement, partitions, load, recent, map_version, clock)
+RESALEHUB_DESCRIBE(leadership_announcement, partitions, load, recent, map_version, clock, served_at)
 RESALEHUB_DESCRIBE(remote_pushes, pushes, missed)
 RESALEHUB_DESCRIBE(snapshot_part, session, number, from, to, chunk)
 RESALEHUB_DESCRIBE(snapshot_acknowledgement, partition, session, number, from, to, arrived, ended)

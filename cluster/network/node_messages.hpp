@@ -156,6 +156,7 @@ struct leadership_announcement {
   std::optional<std::vector<keys::partition_number>> recent = {};
   std::uint64_t map_version = 0;  ///< the version of the sender's partition map
   std::optional<clock_reading> clock = {};
+  std::optional<instant> served_at = {};  ///< see cluster/node/outage_watch.hpp
 };
 
 /// Entities' notifications for clients that are connected to the receiving node.
@@ -261,10 +262,11 @@ struct roster {
   partition_map map = {};
   std::optional<restore_record> restore = {};
   std::optional<bool> automatic_partitions = {};  ///< overrules that of the `market_record`
+  std::vector<outage> outages = {};
 };
 
 RESALEHUB_DESCRIBE(known_node, node, name, region, address, http, admin, standing)
-RESALEHUB_DESCRIBE(roster, version, nodes, format, map, restore, automatic_partitions)
+RESALEHUB_DESCRIBE(roster, version, nodes, format, map, restore, automatic_partitions, outages)
 
 /// Returns the nodes that `self` connects to: all but itself and removed ones.
 std::vector<peer> peers_of(const roster& known, node_number self);

@@ -32,7 +32,8 @@ enum controller_request_ticket : std::uint64_t {
   opening_format,
   recording_members,
   recording_resizing,
-  starting_resizing
+  starting_resizing,
+  recording_outages
 };
 
 /// Sends responses of the controller entity to this actor.
@@ -276,6 +277,7 @@ void controller_actor::run_placement_round(const controller::view& record) {
   publish_roster(record);
   open_format_gate(record);
   exchange_maps(record);
+  record_outages(record);
   // Only a recorded learner is promoted. So once the record shows no replica on a draining node, a
   // late command can give it at most a learner. The round starts again after the recording.
   if (record_members(record)) return;
@@ -299,6 +301,7 @@ void controller_actor::publish_roster(const controller::view& record) {
   roster current{.version = record.version, .nodes = {}};
   current.format = record.format;
   current.restore = record.restore;
+  current.outages = record.outages;
   current.automatic_partitions = record.resizing.automatic;
   for (const auto& node : record.nodes)
     current.nodes.push_back({.node = node.number,
@@ -310,7 +313,7 @@ void controller_actor::publish_roster(const controller::view& record) {
                              .standing = std::string(name_of(node.standing))});
   const auto known = node_.local_view();
   if (current.nodes == published_nodes_ && current.format == node_.cluster_format &&
-      current.restore == known->restore &&
+      current.restore == known->restore && current.outages == operations_of(node_.host)->outages &&
       has_automatic_resizing(record) == known->market.automatic_partitions)
     return;
   published_nodes_ = current.nodes;
@@ -345,6 +348,17 @@ void controller_actor::open_format_gate(const controller::view& record) {
   if (const auto opening = make_gate_opening(record, formats))
     send_to_controller_entity(opening_format, request_mode::command,
                               packed_as<controller::command>(*opening));
+}
+
+/// A majority has elected this node, and each of its nodes has announced its `served_at` before.
+void controller_actor::record_outages(const controller::view& record) {
+  if (!node_.can_serve() || node_.clock.state() != clock_state::right || record.nodes.empty())
+    return;
+  const controller::record_outages command{.version = record.version,
+                                           .outages = node_.outages.updated(record.outages)};
+  if (command.outages != record.outages)
+    send_to_controller_entity(recording_outages, request_mode::command,
+                              packed_as<controller::command>(command));
 }
 
 /// Returns false if the record has the reported members already.

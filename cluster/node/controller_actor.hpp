@@ -54,6 +54,7 @@ class controller_actor : public caf::event_based_actor {
   void run_placement_round(const controller::view& record);
   void publish_roster(const controller::view& record);
   void open_format_gate(const controller::view& record);
+  void record_outages(const controller::view& record);
   void exchange_maps(const controller::view& record);
   void read_record();
   bool record_members(const controller::view& record);

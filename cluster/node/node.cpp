@@ -22,6 +22,8 @@
 #include "cluster/node/ticker.hpp"
 #include "storage/directory_marks.hpp"
 
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::clock_record)
+
 namespace resalehub {
 namespace {
 
@@ -51,8 +53,8 @@ result<directory_identity> make_first_node_identity(std::uint32_t partitions, ma
   return identity;
 }
 
-/// Stores the list of nodes and the format in the data directory. This actor has its own thread,
-/// because no other actor may wait for the disk.
+/// Stores the list of nodes, the clock and the format in the data directory. This actor has its own
+/// thread, because no other actor may wait for the disk.
 class directory_writer : public caf::event_based_actor {
  public:
   directory_writer(caf::actor_config& config, data_directory& directory,
@@ -63,6 +65,7 @@ class directory_writer : public caf::event_based_actor {
               if (auto saved = directory_.save_peers(encoded(node_message{known})); !saved)
                 log_event(log_level::error, "peers_not_saved", {{"why", saved.problem().detail}});
             },
+            [this](const clock_record& record) { write_clock_record(directory_.path(), record); },
             [this](caf::update_atom) { mark_format(); }};
   }
   const char* name() const override { return "directory_writer"; }
@@ -152,6 +155,7 @@ class real_node final : public node {
   roster known_;
   peer_addresses addresses_;
   std::atomic<bool> stopped_{false};
+  bool has_handed_over_ = false;  ///< the stop is an orderly one, not a failed start
   std::atomic<disk_space_level> disk_level_{disk_space_level::enough};
   std::atomic<std::uint64_t> free_bytes_{0};
   metric_list disk_metrics_;
@@ -284,6 +288,7 @@ result<done> real_node::load_identity() {
   TRY(known, read_roster(options_.directory));
   known_ = std::move(known);
   actors.join_request.restore = known_.restore;
+  actors.join_request.outages = known_.outages;
   ports_.set_is_copy(is_copy(known_.restore));
   return done{};
 }
@@ -388,6 +393,10 @@ node_actors_ports real_node::actor_ports() {
   };
   ports.api_durations = ports_.api_durations;
   ports.known = known_;
+  ports.stored_clock = read_clock_record(options_.directory);
+  ports.save_clock = [this](const clock_record& record) {
+    caf::anon_send(directory_writer_, record);
+  };
   ports.save_roster = [this](const roster& known) { on_roster(known); };
   ports.directory_format = [this] { return directory_format_.load(); };
   ports.mark_directory = [this] { caf::anon_send(directory_writer_, caf::update_atom::value); };
@@ -477,6 +486,7 @@ metric_list real_node::metrics() const {
 // -- stop -----------------------------------------------------------------------------------------
 
 void real_node::hand_over_leadership() {
+  has_handed_over_ = true;
   auto left = options_.handover;
   bool leads = true;
   while (leads && left.count() > 0) {
@@ -497,6 +507,11 @@ void real_node::stop() {
     tickers_.clear();
     caf::anon_send_exit(directory_writer_, caf::exit_reason::user_shutdown);
     actors_->stop();
+    if (auto record = read_clock_record(options_.directory);
+        record && record->held && has_handed_over_) {
+      record->hold_left = {};
+      write_clock_record(options_.directory, *record);
+    }
   }
   links_->stop();
 }

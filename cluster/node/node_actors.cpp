@@ -151,6 +151,7 @@ bool node_actors::ready() const {
   if (node.partitions_with_leader.load(std::memory_order_relaxed) < node.map.count()) return false;
   if (!node.active.load(std::memory_order_relaxed)) return false;
   if (!node.clock.describe_fault().empty() || node.counters.stalled_leaders > 0) return false;
+  if (node.outages.is_in_outage() && node.can_serve()) return false;
   const auto space = node.disk_space.load(std::memory_order_relaxed);
   const bool leads = std::find(node.leads.begin(), node.leads.end(), true) != node.leads.end();
   return space == disk_space_level::enough || (space == disk_space_level::low && leads);

@@ -107,6 +107,12 @@ class node_actors : public entity_router, public cluster_admin, public link_list
       context_.counters.all, "resalehub_money_paused",
       "1 while refunds and payouts wait for the confirmation of a restore.",
       [this] { return local_view()->is_money_paused(); }};
+  computed_gauge last_outage_{
+      context_.counters.all, "resalehub_outage_end_timestamp_seconds",
+      "End of the last outage by which deadlines were extended; 0 if there was none.", [this] {
+        const auto known = operations_of(context_.host);
+        return known->outages.empty() ? 0 : known->outages.back().until.unix_ms / 1000;
+      }};
   computed_gauge copy_{context_.counters.all, "resalehub_market_is_copy",
                        "1 while the market is a restored copy, which touches nothing outside.",
                        [this] { return is_copy(local_view()->restore); }};

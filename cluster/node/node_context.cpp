@@ -76,6 +76,7 @@ node_context::node_context(const node_actors_options& given_options,
   host.operations = &operations_;
   publish_operations(ports.known);
   publish_view(ports.known, {});
+  watch_for_outage(ports.known);
   host.external_ports.emplace(index_rows_port_name, &index_rows);
   host.external_ports.emplace(events_port, &account_events);
   host.external_ports.emplace(search::port_name, search_port.get());
@@ -133,8 +134,23 @@ void node_context::publish_view(const roster& known, const std::set<node_number>
 }
 
 void node_context::publish_operations(const roster& known) {
-  operating_record record{.is_copy = is_copy(known.restore)};
+  operating_record record{.is_copy = is_copy(known.restore),
+                          .is_in_outage = outages.is_in_outage(),
+                          .outages = known.outages};
   std::atomic_store(&operations_, std::make_shared<const operating_record>(std::move(record)));
+}
+
+bool node_context::can_serve() const {
+  return partitions_with_leader >= map.count() && !is_copy(local_view()->restore);
+}
+
+void node_context::watch_for_outage(const roster& known) {
+  if (!known.outages.empty()) outages.on_served_at(known.outages.back().until);
+  const bool was_in_outage = outages.is_in_outage();
+  if (const auto record =
+          outages.tick(can_serve(), cluster_format >= controller::record_outages::since_format))
+    ports.save_clock(*record);
+  if (outages.is_in_outage() != was_in_outage) publish_operations(known);
 }
 
 placement::preference node_context::preference_of(keys::partition_number partition) const {

@@ -25,6 +25,7 @@
 #include "cluster/node/cluster_view.hpp"
 #include "cluster/node/fatal_errors.hpp"
 #include "cluster/node/node_options.hpp"
+#include "cluster/node/outage_watch.hpp"
 #include "cluster/node/replica_age.hpp"
 #include "storage/applier.hpp"
 #include "storage/log_writer.hpp"
@@ -57,6 +58,9 @@ struct node_actors_ports {
   roster known;  ///< the nodes of the cluster, as stored by `save_roster`
   /// Called on an actor's thread with each new list of nodes; must not block.
   std::function<void(const roster&)> save_roster;
+  std::optional<clock_record> stored_clock;
+  /// Called on an actor's thread; must not block.
+  std::function<void(const clock_record&)> save_clock = [](const clock_record&) {};
   /// Returns the format with which the data directory is durably marked. Any thread.
   std::function<std::uint32_t()> directory_format = [] { return data_format; };
   /// Starts to mark the data directory with `data_format`. Any thread; must not block.
@@ -120,11 +124,16 @@ struct node_context {
   std::shared_ptr<const local_cluster_view> local_view() const { return std::atomic_load(&view_); }
   void publish_view(const roster& known, const std::set<node_number>& connected);
   void publish_operations(const roster& known);
+  /// Returns true if every partition has a leader, and the market is no copy.
+  bool can_serve() const;
+  /// The peer router calls this on every tick.
+  void watch_for_outage(const roster& known);
 
   const node_actors_options options;
   runtime_metrics counters;
   clock_guard clock;
   const node_actors_ports ports;  ///< with `clock` in place of the system's clock
+  outage_watch outages{clock, options.clocks.outage, ports.stored_clock};
   const steady_instant started_at = ports.clock->steady_now();
   /// The format in the roster. The first node of a new cluster has no roster yet.
   std::atomic<std::uint32_t> cluster_format{

@@ -62,7 +62,9 @@ node_actors_options actors_options_of(const options& set) {
       .log_tail_bytes_max = set.storage_log_kept_bytes,
       .sync_every_bytes = set.storage_sync_every_bytes,
       .backup_pause = *set.backup_pause_ms,
-      .clocks = {.skew_max = *set.clock_skew_max_ms, .jump_hold = *set.clock_jump_hold_ms}};
+      .clocks = {.skew_max = *set.clock_skew_max_ms,
+                 .jump_hold = *set.clock_jump_hold_ms,
+                 .outage = *set.clock_outage_ms}};
 }
 
 }  // namespace

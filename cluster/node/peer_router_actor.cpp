@@ -97,6 +97,7 @@ caf::behavior peer_router_actor::make_behavior() {
   exit_node_on_exception(*this, node_.ports.on_fatal_error);
   roster_.map = node_.ports.known.map;
   roster_.restore = node_.ports.known.restore;
+  roster_.outages = node_.ports.known.outages;
   update_roster(node_.ports.known);
   return {[this](request_envelope& request) {
             node_.peer_router_queue.fetch_sub(1, std::memory_order_relaxed);
@@ -186,6 +187,7 @@ void peer_router_actor::tick() {
 }
 
 void peer_router_actor::update_clock() {
+  node_.watch_for_outage(roster_);
   node_.clock.update();
   const auto state = node_.clock.state();
   if (std::exchange(clock_state_, state) == state) return;
@@ -296,6 +298,7 @@ void peer_router_actor::announce_leaderships(node_number to) {
       announcement.partitions.push_back(leaders_.hint(p));
   announcement.load = read_own_load(node_);
   announcement.clock = node_.clock.own_reading();
+  announcement.served_at = node_.outages.served_at();
   if (node_.ages.is_enabled() && is_in_own_region(to)) {
     announcement.recent.emplace();
     for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
@@ -324,6 +327,12 @@ void peer_router_actor::update_roster(roster newer) {
   update_map(newer.map);
   if (newer.version <= roster_.version) return;
   newer.map = roster_.map;
+  if (roster_.version > 0 && !newer.outages.empty() &&
+      std::ranges::count(roster_.outages, newer.outages.back()) == 0)
+    log_event(log_level::warning, "outage_recorded",
+              {{"from", to_rfc3339(newer.outages.back().from)},
+               {"until", to_rfc3339(newer.outages.back().until)},
+               {"detail", "The deadlines that count against a person are extended by this time."}});
   roster_ = std::move(newer);
   node_.cluster_format = roster_.format;
   node_.ports.save_roster(roster_);
@@ -453,6 +462,7 @@ void peer_router_actor::handle_message(node_number from, leadership_announcement
   // A map was lost on its way. If this node has the older one, the peer responds with its own.
   if (announcement.map_version != roster_.map.version) (void)send(from, roster_);
   if (connected_.contains(from)) node_.clock.on_reading(from, announcement.clock);
+  if (announcement.served_at) node_.outages.on_served_at(*announcement.served_at);
   if (announcement.load) peer_loads_[from] = *std::move(announcement.load);
   for (const auto& hint : announcement.partitions)
     if (hint.node == from) learn_leader(hint);

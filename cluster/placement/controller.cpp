@@ -151,6 +151,7 @@ decision_result on(const state& s, const join& c) {
       return invalid_field("/partitions", code::out_of_range, "1 to 32768 partitions");
     events.push_back(founded{c.partitions, c.format});
     if (c.restore) events.push_back(restore_recorded{*c.restore});
+    if (!c.outages.empty()) events.push_back(outages_recorded{c.outages});
   }
   const auto* lost =
       find_node_if(s, [&](const node& one) { return one.name == c.name && !is_removed(one); });
@@ -225,6 +226,11 @@ decision_result on(const state& s, const confirm_restore&) {
   auto confirmed = *s.restore;
   confirmed.is_confirmed = true;
   return decision_with_empty_reply({restore_recorded{std::move(confirmed)}});
+}
+
+decision_result on(const state& s, const record_outages& c) {
+  if (c.version != s.version) return decision_with_empty_reply({});
+  return decision_with_empty_reply({outages_recorded{c.outages}});
 }
 
 // -- decide: partitions ---------------------------------------------------------------------------
@@ -402,7 +408,8 @@ decision_result on(const state& s, const record_map& c) {
 }  // namespace
 
 senders senders_of(const state&, const command& c) {
-  if (is_one_of<join, announce, record_members, record_map, record_resizing, resize>(c))
+  if (is_one_of<join, announce, record_members, record_map, record_resizing, resize,
+                record_outages>(c))
     return sent_by::runtime;
   if (is_one_of<drain, cancel_drain, remove, remove_dead, open_format, split, merge,
                 confirm_restore, set_resizing>(c))
@@ -436,6 +443,7 @@ void apply_event(state& s, const format_opened& e) { s.format = e.format; }
 void apply_event(state& s, const map_changed& e) { s.map = e.map; }
 void apply_event(state& s, const resizing_changed& e) { s.resizing = e.resizing; }
 void apply_event(state& s, const restore_recorded& e) { s.restore = e.restore; }
+void apply_event(state& s, const outages_recorded& e) { s.outages = e.outages; }
 void apply_event(state& s, const joined& e) {
   s.nodes.push_back({e.number, e.name, e.key, e.region, e.address, e.http, e.admin,
                      node_standing::active, e.profile});
@@ -473,6 +481,7 @@ view view_of(const state& s) {
   view made{s.partitions_count, {}, s.partitions, s.version};
   made.map = map_of(s);
   made.resizing = s.resizing;
+  made.outages = s.outages;
   made.format = s.format;
   made.restore = s.restore;
   for (const auto& one : s.nodes)

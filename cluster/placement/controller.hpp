@@ -82,9 +82,11 @@ struct state {
   partition_map map = {};                     ///< empty until the first split or merge
   std::optional<restore_record> restore = {};
   placement::resizing_record resizing = {};
+  std::vector<outage> outages = {};
+  static constexpr std::string_view packed_only_if_set[] = {"outages"};
 };
 RESALEHUB_DESCRIBE(state, partitions_count, next_number, nodes, partitions, version, format, map,
-                   restore, resizing)
+                   restore, resizing, outages)
 
 // -- commands: accepted from the system only, not from users --------------------------------------
 
@@ -106,8 +108,9 @@ struct join {
   node_profile profile = {};
   std::optional<restore_record> restore = {};  ///< only the first node's counts
   // The node that receives the request compares these with its own, unless they are empty.
-  std::string market = {};    ///< the id of the market that the joiner expects
-  std::string payments = {};  ///< the joiner's `payment_mode::text`
+  std::string market = {};           ///< the id of the market that the joiner expects
+  std::string payments = {};         ///< the joiner's `payment_mode::text`
+  std::vector<outage> outages = {};  ///< of the earlier cluster; only the first node's count
 };
 /// Sent by a node that has started again, perhaps with other addresses. The reply is empty. Refused
 /// with `gone` if the node was removed, and with `forbidden` if the key is not the node's.
@@ -181,11 +184,19 @@ struct resize {
   placement::resizing_step step;
 };
 
+/// Sent by the node that leads partition 0, to replace the outages. The reply is empty. Ignored if
+/// the record has changed since `version`.
+struct record_outages {
+  static constexpr std::uint32_t since_format = 8;
+  std::uint64_t version = 0;
+  std::vector<outage> outages;
+};
+RESALEHUB_DESCRIBE(record_outages, version, outages)
 using command = std::variant<join, announce, drain, cancel_drain, remove, remove_dead,
                              record_members, open_format, split, merge, record_map, confirm_restore,
-                             set_resizing, record_resizing, resize>;
+                             set_resizing, record_resizing, resize, record_outages>;
 RESALEHUB_DESCRIBE(join, key, name, region, address, http, admin, partitions, replaces, format,
-                   profile, restore, market, payments)
+                   profile, restore, market, payments, outages)
 RESALEHUB_DESCRIBE(announce, number, key, region, address, http, admin, profile)
 RESALEHUB_DESCRIBE(drain, node)
 RESALEHUB_DESCRIBE(cancel_drain, node)
@@ -241,9 +252,13 @@ struct resizing_changed {
   placement::resizing_record resizing;
 };
 
-using event =
-    std::variant<founded, joined, addresses_changed, drain_begun, drain_cancelled, removed,
-                 members_recorded, format_opened, map_changed, restore_recorded, resizing_changed>;
+struct outages_recorded {
+  std::vector<outage> outages;
+};
+RESALEHUB_DESCRIBE(outages_recorded, outages)
+using event = std::variant<founded, joined, addresses_changed, drain_begun, drain_cancelled,
+                           removed, members_recorded, format_opened, map_changed, restore_recorded,
+                           resizing_changed, outages_recorded>;
 RESALEHUB_DESCRIBE(founded, partitions, format)
 RESALEHUB_DESCRIBE(joined, number, key, name, region, address, http, admin, profile)
 RESALEHUB_DESCRIBE(addresses_changed, number, region, address, http, admin, profile)
@@ -294,12 +309,13 @@ struct view {
   partition_map map = {};  ///< empty only if a node of the previous version responds
   std::optional<restore_record> restore = {};
   placement::resizing_record resizing = {};
+  std::vector<outage> outages = {};
 };
 RESALEHUB_DESCRIBE(peer_node, number, name, address)
 RESALEHUB_DESCRIBE(join_outcome, number, replaces, partitions, peers, format, restore)
 RESALEHUB_DESCRIBE(node_summary, number, name, region, address, http, admin, standing, profile)
 RESALEHUB_DESCRIBE(view, partitions_count, nodes, partitions, version, format, map, restore,
-                   resizing)
+                   resizing, outages)
 
 // -- rules ----------------------------------------------------------------------------------------
 

@@ -14,6 +14,14 @@ namespace {
 /// the other nodes must outvote a steady clock for this long.
 constexpr milliseconds outvoted_for_min{3000};
 
+void log_jump(milliseconds by) {
+  log_event(log_level::error, "clock_jumped",
+            {{"seconds", by.count() / 1000},
+             {"detail",
+              "Deadlines that move money keep the earlier time for clock.jump_hold_ms. Correct the "
+              "clock, or restart a node if the new time is right."}});
+}
+
 }  // namespace
 
 clock_guard::clock_guard(const clock_port& system, clock_limits limits, std::size_t nodes,
@@ -75,6 +83,37 @@ std::string clock_guard::describe_fault() const {
 clock_reading clock_guard::own_reading() const {
   return {.wall = system_.now(),
           .has_jumped = is_holding() || !are_close(read_system_base(), agreed_base_)};
+}
+
+// -- across starts --------------------------------------------------------------------------------
+
+clock_record clock_guard::make_record() {
+  const auto steady_ms = monotonic_us() / 1000;
+  if (!is_holding()) return {.agreed = {agreed_base_ + steady_ms}};
+  return {.agreed = {agreed_base_ + steady_ms},
+          .held = instant{held_base_ + steady_ms},
+          .hold_left = hold_ends_at_ - steady_now()};
+}
+
+milliseconds clock_guard::resume(const clock_record& stored) {
+  const auto wall = system_.now();
+  const auto hold = [&](instant other, milliseconds time) {
+    if (time.count() <= 0) return;
+    held_base_ = other.unix_ms - monotonic_us() / 1000;
+    hold_ends_at_ = steady_now() + time;
+    is_behind_data_ = other > wall;
+    log_jump(wall - other);
+  };
+  // The clock may have been corrected during a hold, so it continues either of the two times.
+  const auto [early, late] = std::minmax({stored.agreed, stored.held.value_or(stored.agreed)});
+  if (wall + limits_.skew_max < early) {
+    hold(early, limits_.jump_hold);
+    return {};
+  }
+  const auto continued = wall + limits_.skew_max < late ? early : late;
+  const auto passed = std::max(wall - continued, milliseconds{0});
+  if (stored.held && continued == stored.agreed) hold(*stored.held + passed, stored.hold_left);
+  return passed;
 }
 
 // -- comparing ------------------------------------------------------------------------------------
@@ -142,12 +181,7 @@ void clock_guard::follow_majority(std::int64_t majority, std::int64_t own) {
     // The held base is stored first, so that no reader sees the new base alone.
     if (!is_holding()) held_base_ = before;
     hold_ends_at_ = steady + limits_.jump_hold;
-    if (!are_close(majority, held_base_))
-      log_event(log_level::error, "clock_jumped",
-                {{"seconds", (majority - held_base_) / 1000},
-                 {"detail",
-                  "Deadlines that move money keep the earlier time for clock.jump_hold_ms. Correct "
-                  "the clock, or restart a node if the new time is right."}});
+    if (!are_close(majority, held_base_)) log_jump(milliseconds{majority - held_base_});
   }
   outvoted_since_.reset();
   // A reading is late by the time of its journey, so it never takes the agreed time back a little.
@@ -161,9 +195,12 @@ void clock_guard::end_hold_if_settled() {
     const auto& peer = entry.second;
     return peer.base != no_base && !peer.has_jumped && are_close(peer.base, agreed_base_);
   });
-  if (!is_vouched_for && !are_close(held_base_, agreed_base_) && steady_now() < hold_ends_at_)
-    return;
+  // A clock that was behind at the start is corrected to a later time: the node was down between.
+  const bool is_corrected =
+      are_close(held_base_, agreed_base_) || (is_behind_data_ && agreed_base_ > held_base_);
+  if (!is_vouched_for && !is_corrected && steady_now() < hold_ends_at_) return;
   held_base_ = no_base;
+  is_behind_data_ = false;
   log_event(log_level::info, "clock_hold_ended");
 }
 

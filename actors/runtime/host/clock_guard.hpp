@@ -24,7 +24,16 @@ namespace resalehub {
 struct clock_limits {
   milliseconds skew_max;
   milliseconds jump_hold;
+  milliseconds outage = {};  ///< see cluster/node/outage_watch.hpp
 };
+
+/// The state of the clock that a node keeps on its disk for its next start.
+struct clock_record {
+  instant agreed;
+  std::optional<instant> held = {};  ///< the other possible time, during a hold
+  milliseconds hold_left = {};       ///< 0 after an orderly stop, which accepts the agreed time
+};
+RESALEHUB_DESCRIBE(clock_record, agreed, held, hold_left)
 
 /// The reading of a system clock that a node sends to its peers.
 struct clock_reading {
@@ -64,6 +73,12 @@ class clock_guard final : public clock_port {
   std::string describe_fault() const;
 
   clock_reading own_reading() const;
+  /// Call this once, after the constructor. Continues the hold of a crashed process, and starts one
+  /// if the clock is behind the record. Returns the time that has passed since the record.
+  milliseconds resume(const clock_record& stored);
+  clock_record make_record();
+  /// Returns true during a hold in which the clock is earlier than times that the node has stored.
+  bool is_behind_data() const { return is_behind_data_; }
   void set_node_count(std::size_t nodes);
   void on_connected(std::uint32_t peer);
   void on_disconnected(std::uint32_t peer);
@@ -102,6 +117,7 @@ class clock_guard final : public clock_port {
   std::atomic<clock_state> state_{clock_state::right};
   bool is_confirmed_ = false;  ///< a majority has agreed since the start
   steady_instant hold_ends_at_;
+  std::atomic<bool> is_behind_data_{false};
   std::optional<steady_instant> outvoted_since_;
   std::map<std::uint32_t, peer_clock> peers_;
   computed_gauge wrong_gauge_;

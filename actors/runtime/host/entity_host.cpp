@@ -281,6 +281,7 @@ void entity_host::send_to_actor(std::uint64_t number, pending_request& entry, ca
   request.ctx.now = ports_.clock->now();
   request.ctx.parts = ports_.parts;
   if (ports_.settings) request.ctx.settings = ports_.settings->current();
+  request.ctx.operations = operations_of(ports_);
   request.ctx.request = envelope.id;
   request.ctx.format = ports_.entities->cluster_format();
   request.ctx.keeps_reply_value = envelope.takes_reply_value;

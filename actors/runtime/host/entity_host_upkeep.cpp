@@ -19,7 +19,7 @@ constexpr milliseconds held_timer_pause{5000};
 bool is_timer_held(const entity_kind& kind, instant due, const host_ports& ports) {
   if (kind.timers_move_money && due > earliest_time(ports)) return true;
   const auto operations = operations_of(ports);
-  return operations && operations->is_copy && !kind.has_timers_in_copy;
+  return operations && (operations->is_copy ? !kind.has_timers_in_copy : operations->is_in_outage);
 }
 
 }  // namespace

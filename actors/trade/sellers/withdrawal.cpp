@@ -16,7 +16,7 @@ namespace {
 /// no such milestone; its period ends when it is completed.
 std::optional<instant> end_of_withdrawal_period(const state& s) {
   if (const auto received_at = first_time_of(s, milestone::received))
-    return *received_at + return_period(s);
+    return *received_at + return_period(s) + s.lost_since_receipt.value_or(milliseconds{0});
   return s.phase == phase::received ? s.deadline : std::nullopt;
 }
 

@@ -79,7 +79,8 @@ handler_result start_backup(request_context& context, const backup_start_body& b
       .market = view->market,
       .restore = record.restore ? record.restore : view->restore,
       .running_since = moment - (services.ports.clock.steady_now() - view->started_at),
-      .node = *services.options.set->node_name};
+      .node = *services.options.set->node_name,
+      .outages = record.outages};
   if (const auto chosen = record.resizing.automatic) started.market.automatic_partitions = *chosen;
   for (std::size_t i = 0; i < paused.size(); ++i)
     if (backup_step resume{}; paused[i] && unpack(paused[i]->bytes, resume)) {

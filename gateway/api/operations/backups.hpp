@@ -1,6 +1,7 @@
 #pragma once
 /// The bodies that backups and `resalehub ctl restore` exchange with the admin listener.
 
+#include "actors/entity/operating_record.hpp"
 #include "actors/runtime/partition_map.hpp"
 #include "base/bounded.hpp"
 #include "base/described.hpp"
@@ -34,9 +35,10 @@ struct started_backup {
   std::vector<std::uint64_t> log_indexes = {};  ///< of the snapshots, by partition
   instant running_since = {};                   ///< when the responding node started
   std::string node = {};  ///< its name; empty in a backup of version 0.3.0 or older
+  std::vector<outage> outages = {};
 };
 RESALEHUB_DESCRIBE(started_backup, backup, moment, format, partitions, cluster_secret, map,
-                   chat_slots, cluster, market, restore, log_indexes, running_since, node)
+                   chat_slots, cluster, market, restore, log_indexes, running_since, node, outages)
 
 struct backup_read_body {
   backup_number backup;

@@ -86,8 +86,9 @@ class ShiftedClock(Shim):
     """Moves the node's wall clock, which keeps running."""
 
     source, variable = "shift_clock", "SHIFT_CLOCK_FILE"
-    # Without these options, deadlines that move money distrust the new time for a day.
-    TRUSTED = {"clock.jump_hold_ms": 0}
+    # Without these options, deadlines that move money distrust the new time for a day, and time
+    # that passes between two starts does not count.
+    TRUSTED = {"clock.jump_hold_ms": 0, "clock.outage_ms": 0}
 
     def __init__(self, start=None):
         super().__init__()
