@@ -63,6 +63,7 @@ add_executable(resalehub
   backup/stopped_market.cpp
   backup/trial_data.cpp
   child_process.cpp
+  damage.cpp
   doctor_command.cpp
   doctor_providers.cpp
   external_services.cpp

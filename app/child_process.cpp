@@ -7,9 +7,18 @@
 #include <unistd.h>
 
 #include <cstring>
+#include <filesystem>
+#include <fstream>
 
 namespace resalehub {
 namespace {
+
+std::vector<char*> as_arguments(const std::vector<std::string>& command) {
+  std::vector<char*> words;
+  for (const auto& word : command) words.push_back(const_cast<char*>(word.c_str()));
+  words.push_back(nullptr);
+  return words;
+}
 
 /// Runs in the new process. Between fork and exec only async-signal-safe functions are allowed.
 [[noreturn]] void exec_node(char* const* words, char* const* environment, int log, pid_t parent) {
@@ -34,9 +43,7 @@ result<pid_t> start_process(const std::vector<std::string>& command, const std::
   if (log < 0)
     return problem{code::internal,
                    "The file " + log_path + " cannot be opened: " + std::strerror(errno) + "."};
-  std::vector<char*> words;
-  for (const auto& word : command) words.push_back(const_cast<char*>(word.c_str()));
-  words.push_back(nullptr);
+  const auto words = as_arguments(command);
   const auto parent = ::getpid();
   const auto process = ::fork();
   if (process == 0) exec_node(words.data(), environment, log, parent);
@@ -50,6 +57,24 @@ result<pid_t> start_process(const std::vector<std::string>& command, const std::
 std::string exit_description(int status) {
   if (WIFSIGNALED(status)) return "was killed by signal " + std::to_string(WTERMSIG(status));
   return "ended with status " + std::to_string(WEXITSTATUS(status));
+}
+
+std::vector<std::string> own_command() {
+  constexpr auto self = "/proc/self/exe";
+  std::vector<std::string> command;
+  std::ifstream line{"/proc/self/cmdline"};
+  for (std::string word; std::getline(line, word, '\0');) command.push_back(word);
+  if (command.empty()) command.emplace_back();
+  // After an upgrade has replaced the file, only the link leads to this version.
+  std::error_code failed;
+  const auto path = std::filesystem::canonical(self, failed);
+  command.front() = failed ? self : path.string();
+  return command;
+}
+
+void restart_process() {
+  const auto command = own_command();
+  ::execv(command.front().c_str(), as_arguments(command).data());
 }
 
 }  // namespace resalehub

@@ -18,4 +18,9 @@ result<pid_t> start_process(const std::vector<std::string>& command, const std::
 /// Describes a status of waitpid(), such as "ended with status 2".
 std::string exit_description(int status);
 
+/// Returns the program's path and its arguments, as this process was started.
+std::vector<std::string> own_command();
+/// Replaces this process by a new run of `own_command`. Returns only if that fails.
+void restart_process();
+
 }  // namespace resalehub

@@ -16,6 +16,7 @@
 #include "app/backup/backup_schedule.hpp"
 #include "app/build_identity.hpp"
 #include "app/console.hpp"
+#include "app/damage.hpp"
 #include "app/doctor_providers.hpp"
 #include "app/format2/migrate_command.hpp"
 #include "app/start_checks.hpp"
@@ -23,6 +24,8 @@
 #include "config/cores.hpp"
 #include "gateway/server/http_server_settings.hpp"
 #include "storage/data_directory.hpp"
+#include "storage/directory_marks.hpp"
+#include "storage/table_files.hpp"
 
 namespace resalehub {
 namespace {
@@ -107,6 +110,18 @@ void diagnose_encryption(const options& set, entropy_port& entropy, diagnosis& o
   if (!outdated) return;
   out.recommend(*outdated == 0, "files to re-encrypt: " + std::to_string(*outdated),
                 "Let the node run with these options, and keep the previous secret until then.");
+}
+
+void diagnose_files(const options& set, clock_port& clock, entropy_port& entropy, diagnosis& out) {
+  if (const auto damage = read_mark(*set.data_dir, damaged_mark))
+    return out.require(false, *damage, describe_cure_of_damage(set, clock));
+  const auto keys = file_keys::make(set, entropy);
+  if (!keys || data_directory::is_in_use(*set.data_dir)) return;  // a node checks its own files
+  const auto checked = check_stopped_stores(*set.data_dir, *keys);
+  if (checked)
+    return out.require(true, "checksums of " + std::to_string(*checked) + " table files", {});
+  const auto& why = checked.problem().detail;
+  out.require(false, why, describes_damage(why) ? describe_cure_of_damage(set, clock) : "");
 }
 
 void diagnose_limits(const options& set, diagnosis& out) {
@@ -218,6 +233,7 @@ int run_doctor(const command_line& line, const options& set, clock_port& clock,
   diagnose_backups(set, start, clock, out);
   diagnose_disk(set, clock, out);
   diagnose_encryption(set, entropy, out);
+  if (!start.market.empty()) diagnose_files(set, clock, entropy, out);
   diagnose_limits(set, out);
   diagnose_threads(set, out);
   timex time_status{};

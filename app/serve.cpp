@@ -16,7 +16,9 @@
 #include "app/backup/backup_schedule.hpp"
 #include "app/backup/backup_store.hpp"
 #include "app/build_identity.hpp"
+#include "app/child_process.hpp"
 #include "app/console.hpp"
+#include "app/damage.hpp"
 #include "app/external_services.hpp"
 #include "app/format2/migrate_command.hpp"
 #include "app/owner_invitation.hpp"
@@ -55,6 +57,12 @@ class node_removal_handler {
     promise_.set_value(reason);
     ::kill(::getpid(), SIGTERM);
   }
+  /// Uses a signal of its own, so that an operator's SIGTERM still ends the program.
+  void request_restart() {
+    if (!wants_restart_.exchange(true)) ::kill(::getpid(), SIGHUP);
+  }
+  bool wants_restart() const { return wants_restart_ && !is_set_; }
+
   std::optional<std::string> reason() {
     if (!is_set_) return std::nullopt;
     return future_.get();
@@ -62,6 +70,7 @@ class node_removal_handler {
 
  private:
   std::atomic<bool> is_set_{false};
+  std::atomic<bool> wants_restart_{false};
   std::promise<std::string> promise_;
   std::future<std::string> future_ = promise_.get_future();
 };
@@ -227,7 +236,14 @@ result<done> server::start_node() {
            .notify_operator = [](const std::string& sentence) { print("resalehub " + sentence); },
            .on_removed = [this](const std::string& reason) { removal_.set_reason(reason); },
            .api_durations = &monitor_.api_durations(),
-           .set_is_copy = [](bool is_copy) { serves_copy = is_copy; }}));
+           .set_is_copy = [](bool is_copy) { serves_copy = is_copy; },
+           .on_damaged =
+               [this](const std::string& damage) {
+                 log_event(
+                     log_level::error, "data_damaged",
+                     {{"why", damage}, {"detail", describe_cure_of_damage(options_, clock_)}});
+               },
+           .restart = [this] { removal_.request_restart(); }}));
   node_ = std::move(started);
   monitor_.attach_node(*node_);
   return done{};
@@ -428,23 +444,31 @@ int serve(const options& set, stop_signals& signals) {
       return print_start_failure(recorded.problem());
 
   log_threads(set);
+  mark_damage_on_storage_failure(set, clock);
   node_removal_handler removal;
   auto running = std::make_unique<server>(set, signals, removal);
-  if (const auto started = running->start(); !started)
-    return signals.interrupted() ? 0 : print_start_failure(started.problem());
+  if (const auto started = running->start(); !started) {
+    running.reset();
+    close_log();
+    if (signals.interrupted()) return 0;
+    if (removal.wants_restart()) restart_process();
+    return print_start_failure(started.problem());
+  }
   print("resalehub serves " + running->listener_urls());
   running->invite_owner();
   running->recommend_safeguards();
 
   auto signal = signals.wait();
-  for (; signal == SIGHUP; signal = signals.wait()) running->reload();
+  for (; signal == SIGHUP && !removal.wants_restart(); signal = signals.wait()) running->reload();
   log_event(log_level::info, "stopping", {{"signal", signal}});
   running->stop();
   running.reset();
   log_event(log_level::info, "stopped");
   close_log();
   if (const auto reason = removal.reason()) return print_error(*reason);
-  return 0;
+  if (signal != SIGHUP) return 0;
+  restart_process();
+  return print_error("Start this node again, so that it rebuilds its data.", exit_refused);
 }
 
 }  // namespace resalehub

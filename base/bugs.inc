@@ -15,6 +15,8 @@ RESALEHUB_BUG(leads_before_applying, "a new leader decides before it has applied
 RESALEHUB_BUG(retired_member_returns, "a removed member becomes active again under its old id")
 RESALEHUB_BUG(retired_keeps_rows, "the rows of a removed member are not deleted")
 RESALEHUB_BUG(lost_entries_ignored, "a leader does not resend the entries that a follower has lost")
+RESALEHUB_BUG(table_damage_ignored, "the check of the table files does not report damage")
+RESALEHUB_BUG(checksums_ignored, "a replica stays although a majority has other rows")
 
 // -- snapshots ------------------------------------------------------------------------------------
 RESALEHUB_BUG(snapshot_over_newer, "a snapshot overwrites a newer state")

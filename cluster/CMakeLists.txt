@@ -40,6 +40,7 @@ target_compile_options(resalehub_placement PRIVATE -Wno-maybe-uninitialized)
 add_library(resalehub_cluster STATIC
   network/node_messages.cpp
   node/controller_actor.cpp
+  node/file_check.cpp
   node/format_gate.cpp
   node/idle_partitions.cpp
   node/joining.cpp
@@ -57,6 +58,7 @@ add_library(resalehub_cluster STATIC
   node/partition_sizes.cpp
   node/peer_router_actor.cpp
   node/replica_age.cpp
+  node/replica_comparison.cpp
   node/request_forwarder.cpp
   node/settings_follower.cpp
   node/slot_receiver.cpp

@@ -1273,6 +1273,13 @@ struct options {
       {100, 2'592'000'000},
       "How often this node looks for erased personal data. If there is any, it compacts its logs "
       "and rewrites its database files, so that no file contains that data any more."};
+  option<milliseconds> storage_check_interval_ms{
+      all,
+      "storage.check_interval_ms",
+      86'400'000,
+      {0, 31'536'000'000},
+      "How often a node reads all its table files, and the replicas of each partition compare "
+      "their rows. 0: never."};
   option<std::int64_t> storage_reader_threads{
       all, "storage.reader_threads", 4, {1, 256}, "Threads that read the state from the disk."};
   option<std::int64_t> storage_state_write_buffer_bytes{

@@ -22,6 +22,7 @@ add_library(resalehub_storage STATIC
   state_reader.cpp
   state_store.cpp
   storage_failure.cpp
+  table_files.cpp
   write_ahead_check.cpp
   write_list.cpp
 )

@@ -73,7 +73,13 @@ class apply_work_processor {
   }
 
   /// Only collects the entries. apply_pending_entries() then writes them in one batch.
-  void process(committed_entries& entries) { pending_entries_.push_back(std::move(entries)); }
+  void process(committed_entries& entries) {
+    const auto on_written = std::exchange(entries.on_written, {});
+    pending_entries_.push_back(std::move(entries));
+    if (!on_written) return;
+    apply_pending_entries();
+    on_written();
+  }
 
   void process(const snapshot_chunk& chunk) {
     const bool is_last = chunk.last != 0;

@@ -16,6 +16,7 @@
 
 #include "base/check.hpp"
 #include "base/id.hpp"
+#include "storage/directory_marks.hpp"
 #include "storage/encrypted_files.hpp"
 
 namespace resalehub {
@@ -210,6 +211,7 @@ class locked_directory final : public data_directory {
 
   const directory_identity& identity() const override { return identity_; }
   result<done> upgrade_format() override;
+  result<done> reset(const directory_identity& fresh) override;
   result<done> record_payments(const payment_mode& payments) override {
     identity_.market.payments = payments;
     return save("identity", identity_to_json(identity_));
@@ -345,6 +347,23 @@ std::optional<problem> make_subdirectories(const std::string& path) {
   return sync_directory(path);
 }
 
+result<done> locked_directory::reset(const directory_identity& fresh) {
+  TRY_VOID(save(barred_mark,
+                "The rebuild of this node was interrupted. Start it with an empty data folder and "
+                "the option join."));
+  std::error_code failed;
+  for (const auto& one : {log_path(), state_path(), path_ + "/" + damaged_mark})
+    if (!failed) files::remove_all(one, failed);
+  if (failed) return internal_problem(path_ + " cannot be emptied: " + failed.message() + ".");
+  TRY_VOID(make_subdirectories(path_));
+  TRY_VOID(write_secrets(path_, keys_, fresh.secrets));
+  identity_ = fresh;
+  TRY_VOID(save("identity", identity_to_json(identity_)));
+  files::remove(path_ + "/" + barred_mark, failed);
+  TRY_VOID(sync_directory(path_));
+  return done{};
+}
+
 result<directory_identity> read_or_write_identity(const std::string& path,
                                                   const directory_identity& fresh,
                                                   const file_keys& keys) {
@@ -368,6 +387,11 @@ result<bool> data_directory::is_initialised(const std::string& path) {
   if (files::exists(path + "/identity", failed)) return true;
   TRY_VOID(refuse_foreign_files(path));
   return false;
+}
+
+bool data_directory::is_in_use(const std::string& path) {
+  const file_descriptor lock(::open((path + "/lock").c_str(), O_RDONLY | O_CLOEXEC));
+  return lock.is_open() && ::flock(lock.number(), LOCK_SH | LOCK_NB) != 0;
 }
 
 result<directory_identity> data_directory::read_identity(const std::string& path) {

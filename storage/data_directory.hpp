@@ -48,6 +48,7 @@ class data_directory {
   /// Returns true if `path` is a data directory, false if it does not exist or is empty. Returns a
   /// problem if it is a file or a directory with other contents.
   static result<bool> is_initialised(const std::string& path);
+  static bool is_in_use(const std::string& path);
   /// Reads the identity of a data directory, and the id of its market. Another process may use the
   /// directory. The id is empty until a node has started.
   static result<directory_identity> read_identity(const std::string& path);
@@ -66,6 +67,9 @@ class data_directory {
   virtual const directory_identity& identity() const = 0;
   /// Marks the directory with `data_format`, so that older versions refuse it. Syncs the mark.
   virtual result<done> upgrade_format() = 0;
+  /// Deletes both stores, which must be closed, and makes this the directory of another node. If
+  /// that is interrupted, the directory is barred.
+  virtual result<done> reset(const directory_identity& fresh) = 0;
   /// Replaces the recorded payment mode, and syncs it. Call it only while no node runs.
   virtual result<done> record_payments(const payment_mode& payments) = 0;
   virtual const std::string& path() const = 0;

@@ -10,6 +10,8 @@ namespace resalehub {
 
 /// No node may start from the directory.
 inline constexpr const char* barred_mark = "barred";
+/// A store is damaged. The next start tries to replace the node by an empty one.
+inline constexpr const char* damaged_mark = "damaged";
 
 /// Keeps the first sentence. A failure is logged.
 void write_mark(const std::string& directory, const char* mark, const std::string& sentence);

@@ -57,6 +57,7 @@ class rocks_log_store final : public log_store {
   void append(std::span<const log_append> appends) override;
   bool has_entries_up_to(group_number group, std::uint64_t index) override;
   file_purge start_purge() override;
+  std::vector<table_file> table_files() const override { return list_table_files(*database_); }
 
  private:
   struct log_read_result {

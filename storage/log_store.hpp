@@ -81,7 +81,8 @@ class log_store {
   /// A failed write or sync calls handle_storage_failure() instead of returning.
   virtual void append(std::span<const log_append> appends) = 0;
 
-  // One further thread may call these two.
+  // One further thread may call these three.
+  virtual std::vector<table_file> table_files() const = 0;
   virtual bool has_entries_up_to(group_number group, std::uint64_t index) = 0;
   /// Opens the database again, which is the only way to delete the write-ahead files that RocksDB
   /// keeps for reuse; `append` waits meanwhile. Returns the rest of the purge.

@@ -81,6 +81,7 @@ class rocks_state_store final : public state_store {
   void apply(std::span<const committed_entries> round) override;
   void sync() override;
   std::optional<file_purge> try_start_purge() override;
+  std::vector<table_file> table_files() const override { return list_table_files(*database_); }
   applied_position applied(partition_number partition) const override;
   std::string members(partition_number partition) const override;
   void watch_index(std::string_view index) override { batch_.watch_index(index); }

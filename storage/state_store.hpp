@@ -19,6 +19,7 @@
 #include "base/result.hpp"
 #include "storage/file_purge.hpp"
 #include "storage/keys.hpp"
+#include "storage/table_files.hpp"
 #include "storage/write_list.hpp"
 
 namespace rocksdb {
@@ -46,6 +47,8 @@ struct committed_entries {
   std::uint64_t term = 0;                                 ///< Raft term of the final entry
   std::vector<std::shared_ptr<const std::string>> lists;  ///< encoded write_lists, in log order
   std::optional<std::string> members;  ///< the group's members, if one of the entries changed them
+  /// If set, the applier calls it when these entries are written, and before any later ones.
+  std::function<void()> on_written = {};
 };
 
 /// The last log entry that was applied to a partition's stored state.
@@ -120,6 +123,7 @@ class state_store {
   /// Starts a flush, which replaces the write-ahead file, and returns the rest of the purge;
   /// nothing if too many flushes are pending. Any thread may call this.
   virtual std::optional<file_purge> try_start_purge() = 0;
+  virtual std::vector<table_file> table_files() const = 0;  ///< any thread may call this
   virtual applied_position applied(keys::partition_number partition) const = 0;
   /// Returns the encoded members of the partition's Raft group as of the applied index, or an empty
   /// text if they were never stored.

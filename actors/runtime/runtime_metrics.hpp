@@ -75,6 +75,14 @@ struct runtime_metrics {
                        "Heartbeats that showed that this node had lost acknowledged log entries."};
   gauge stalled_leaders{all, "resalehub_leaders_stalled",
                         "Partitions that this node leads and in which it cannot commit."};
+  gauge damaged{all, "resalehub_data_damaged",
+                "1 while this node has damaged data that is not rebuilt yet."};
+  gauge files_checked_at{all, "resalehub_files_checked_timestamp_seconds",
+                         "When this node last finished reading all its table files."};
+  counter replicas_compared{all, "resalehub_replica_comparisons_total",
+                            "Comparisons in which a replica of this node agreed with all others."};
+  counter replicas_differed{all, "resalehub_replica_differences_total",
+                            "Checksums of other replicas that differed from those of this node."};
   counter requests_forwarded{all, "resalehub_entity_requests_forwarded_total",
                              "Requests that were forwarded to another node."};
   counter messages_sent{all, "resalehub_peer_messages_sent_total", "Messages to other nodes."};

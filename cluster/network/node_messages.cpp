@@ -16,6 +16,7 @@ RESALEHUB_DESCRIBE(snapshot_chunk, partition, as_of, column_family, from, to, ro
 RESALEHUB_DESCRIBE(raft_message_batch, partition, from, to, steps)
 RESALEHUB_DESCRIBE(membership_query, partition, member)
 RESALEHUB_DESCRIBE(membership_ended, partition, member)
+RESALEHUB_DESCRIBE(replica_checksum, partition, member, index, sum)
 RESALEHUB_DESCRIBE(idle_group, partition, term)
 RESALEHUB_DESCRIBE(idle_announcement, groups)
 RESALEHUB_DESCRIBE(remote_request, ticket, to, caller, mode, request, fingerprint, body,

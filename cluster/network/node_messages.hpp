@@ -50,6 +50,15 @@ struct membership_ended {
   member_number member = 0;
 };
 
+/// The checksum of a replica's rows after a log entry (cluster/node/replica_comparison.hpp).
+struct replica_checksum {
+  static constexpr std::uint32_t since_format = 8;
+  keys::partition_number partition = 0;
+  member_number member = 0;
+  std::uint64_t index = 0;
+  std::uint64_t sum = 0;
+};
+
 struct idle_group {
   keys::partition_number partition = 0;
   std::uint64_t term = 0;
@@ -212,7 +221,7 @@ struct node_report {
   std::vector<group_report> leads;
   std::vector<keys::partition_number> holds;  ///< all partitions with a replica on this node
   bool stopping = false;  ///< the node is stopping: others should take over its leaderships
-  /// The disk is nearly full: the node should lead nothing and get no new replicas.
+  /// The disk is nearly full or damaged: the node should lead nothing and get no new replicas.
   bool disk_low = false;
   bool indexing = false;  ///< the node is building its search index: it should lead nothing yet
   format_report format = {};
@@ -277,7 +286,7 @@ using node_message =
     std::variant<raft_message_batch, membership_query, membership_ended, remote_request,
                  remote_responses, remote_scan, remote_rows, leadership_announcement, remote_pushes,
                  snapshot_part, snapshot_acknowledgement, node_report, replica_command, roster,
-                 idle_announcement, cluster_replaced>;
+                 idle_announcement, cluster_replaced, replica_checksum>;
 
 std::string encoded(const node_message& message);
 /// Returns nothing if the bytes are invalid or the message is of an unknown type.

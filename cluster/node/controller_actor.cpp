@@ -177,7 +177,8 @@ void controller_actor::send_node_report() {
   update_metrics();
   own_report_.stopping = stopping_;
   own_report_.indexing = !node_.search_index->is_built();
-  own_report_.disk_low = !has_disk_space(node_.host, disk_space_level::enough);
+  own_report_.disk_low =
+      !has_disk_space(node_.host, disk_space_level::enough) || node_.counters.damaged != 0;
   own_report_.clock_wrong = !node_.clock.describe_fault().empty();
   own_report_.format = node_.own_format_report();
   own_report_.workers = node_.options.workers;

@@ -10,6 +10,7 @@
 #include "actors/runtime/actor_scheduler.hpp"
 #include "base/log.hpp"
 #include "base/text.hpp"
+#include "cluster/node/file_check.hpp"
 #include "cluster/node/format_gate.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/node_actors.hpp"
@@ -31,6 +32,10 @@ constexpr milliseconds membership_check_interval{1000};
 constexpr milliseconds handover_poll_interval{10};
 constexpr milliseconds disk_check_interval{250};
 constexpr milliseconds purge_poll_interval{250};
+/// A damaged node waits this long for the cluster to take it as a new one.
+constexpr milliseconds rebuild_wait_max{10'000};
+/// After a refusal it waits this long, and a random part of it more, so that nodes take turns.
+constexpr milliseconds rebuild_pause{30'000};
 
 std::string random_bytes(entropy_port& entropy, std::size_t count) {
   std::string bytes(count, '\0');
@@ -131,7 +136,9 @@ class real_node final : public node {
   disk_state disk_space() const override { return {disk_level_.load(), free_bytes_.load()}; }
 
  private:
-  result<done> join();
+  result<done> join(const std::vector<std::string>& addresses,
+                    const std::function<bool(milliseconds)>& pause);
+  result<done> rebuild_if_damaged();
   result<done> open_data_directory(const directory_identity& fresh);
   result<done> load_identity();
   void announce_new_market() const;
@@ -140,7 +147,8 @@ class real_node final : public node {
   result<done> open_stores();
   node_actors_ports actor_ports();
   void start_membership_and_disk_checks();
-  void start_purges();
+  void start_purges_and_file_checks();
+  void record_damage(const std::string& sentence) const;
   void update_disk_space_level();
   void on_roster(const roster& known);
 
@@ -168,6 +176,8 @@ class real_node final : public node {
       "replication has stopped.",
       [this] { return static_cast<std::uint64_t>(disk_level_.load()); }};
   std::unique_ptr<node_purge> purge_;
+  std::optional<file_check> file_check_;
+  steady_instant rebuild_at_{};
   computed_gauge outdated_files_gauge_{
       disk_metrics_, "resalehub_disk_files_to_reencrypt",
       "Files that remain to be rewritten after a change of storage.encryption_secret.",
@@ -189,8 +199,9 @@ result<done> real_node::open() {
   const bool joins = !is_initialised && !options_.join.empty();
   TRY(first, make_first_node_identity(options_.actors.partitions, options_.actors.parts,
                                       options_.actors.market, *ports_.entropy));
-  auto opened = joins ? join() : open_data_directory(first);
+  auto opened = joins ? join(options_.join, ports_.pause) : open_data_directory(first);
   if (!opened) return opened;
+  TRY_VOID(rebuild_if_damaged());
   TRY(start_count, directory_->increment_start_count());
   const auto earlier_id = data_directory::read_market_id(options_.directory, ports_.storage_keys);
   if (auto loaded = load_identity(); !loaded) return loaded;
@@ -211,18 +222,26 @@ result<done> real_node::open() {
                   .generation = options_.actors.market.generation,
                   .is_unconfirmed = [this] { return actors_->local_view()->is_money_paused(); }}));
   links_ = std::move(links);
-  if (auto stores = open_stores(); !stores) return stores;
+  if (auto stores = open_stores(); !stores) {
+    if (describes_damage(stores.problem().detail)) {
+      if (!read_mark(options_.directory, damaged_mark)) ports_.restart();
+      record_damage(stores.problem().detail);
+    }
+    return stores;
+  }
 
   directory_writer_ =
       system_.spawn<directory_writer, caf::detached>(*directory_, directory_format_);
   actors_ = std::make_unique<node_actors>(options_.actors, actor_ports());
+  if (const auto damage = read_mark(options_.directory, damaged_mark))
+    actors_->shared_context().report_damage(*damage);
   actors_->start();
   tickers_.emplace_back("ticker", options_.actors.tick, [this] { actors_->tick_unless_busy(); });
   // Load the peer list before accepting connections; an early peer would be rejected and back off.
   links_->set_peers(peers_of(known_, options_.actors.self));
   links_->start(*actors_);
   start_membership_and_disk_checks();
-  start_purges();
+  start_purges_and_file_checks();
   tickers_.emplace_back("settings", settings_follower::tick_interval,
                         [this] { settings_follower_.tick(*actors_, ports_.clock->steady_now()); });
   return done{};
@@ -232,19 +251,23 @@ result<done> real_node::open() {
 /// this node. It has no replicas yet: the node that leads partition 0 assigns some
 /// (controller_actor::run_placement_round), and each is created by its first Raft message
 /// (replica::receive).
-result<done> real_node::join() {
+result<done> real_node::join(const std::vector<std::string>& addresses,
+                             const std::function<bool(milliseconds)>& pause) {
   // The controller recognises this data directory by a random key. If the node is stopped before it
   // has stored its identity, it joins again with another key and replaces this one.
   const auto key = random_bytes(*ports_.entropy, 32);
   no_op_link_listener listener;
-  TRY(links, open_links({.cluster = "", .name = options_.name, .node = 0, .incarnation = 1}));
+  TRY(links, open_links({.cluster = directory_ ? directory_->identity().cluster : "",
+                         .name = options_.name,
+                         .node = 0,
+                         .incarnation = 1}));
   links->start(listener);
   auto request = options_.actors.join_request;
   request.key = to_hex(key);
+  request.is_rebuild = directory_ != nullptr;
   request.market = options_.market_id;
   request.payments = options_.payments.text();
-  TRY(response, join_cluster(*links, options_.join, std::move(request), ports_.pause,
-                             ports_.notify_operator));
+  TRY(response, join_cluster(*links, addresses, std::move(request), pause, ports_.notify_operator));
   // A node of format 6 does not compare the markets itself.
   if (const auto id = market_id_of(response.secret);
       !options_.market_id.empty() && id != options_.market_id)
@@ -258,8 +281,29 @@ result<done> real_node::join() {
   identity.market = response.market;
   identity.market.payments = options_.payments;
   identity.secrets = {{"node", key}, {"cluster", response.secret}};
-  if (auto opened = open_data_directory(identity); !opened) return opened;
+  TRY_VOID(directory_ ? directory_->reset(identity) : open_data_directory(identity));
   return directory_->save_peers(encoded(node_message{std::move(response.known)}));
+}
+
+/// The stores share their files among all partitions, so the whole node is replaced. As a new
+/// member it cannot break a promise of the old one. If the cluster refuses, it keeps its data.
+result<done> real_node::rebuild_if_damaged() {
+  const auto damage = read_mark(options_.directory, damaged_mark);
+  TRY(known, read_roster(options_.directory));
+  if (!damage || peers_of(known, 0).size() < 3) return done{};
+  const auto deadline = ports_.clock->steady_now() + rebuild_wait_max;
+  bool is_stopped = false;
+  auto joined = join(read_known_addresses(options_), [&](milliseconds time) {
+    is_stopped = is_stopped || !ports_.pause(time);
+    return !is_stopped && ports_.clock->steady_now() < deadline;
+  });
+  if (is_stopped || read_mark(options_.directory, barred_mark)) return joined;
+  log_event(log_level::warning, joined ? "rebuild_started" : "rebuild_postponed",
+            {{"why", *damage}});
+  if (!joined)
+    rebuild_at_ =
+        deadline + rebuild_pause + milliseconds{ports_.entropy->next() % rebuild_pause.count()};
+  return done{};
 }
 
 result<done> real_node::open_data_directory(const directory_identity& fresh) {
@@ -407,6 +451,7 @@ node_actors_ports real_node::actor_ports() {
     write_mark(options_.directory, barred_mark, sentence);
     ports_.on_removed(sentence);
   };
+  ports.on_damaged = [this](const std::string& sentence) { record_damage(sentence); };
   ports.on_fatal_error = [](const std::string& sentence) { fail(sentence); };
   return ports;
 }
@@ -436,12 +481,23 @@ void real_node::start_membership_and_disk_checks() {
   tickers_.emplace_back("disk space", disk_check_interval, [this] { update_disk_space_level(); });
 }
 
-void real_node::start_purges() {
+void real_node::start_purges_and_file_checks() {
   purge_ =
       std::make_unique<node_purge>(actors_->shared_context(), *directory_, options_.purge_interval);
+  file_check_.emplace(actors_->shared_context());
   tickers_.emplace_back("purge", purge_poll_interval, [this] {
-    for (bool continues = true; continues && !stopped_;) continues = purge_->step();
+    file_check_->step();
+    const auto& context = actors_->shared_context();
+    if (ports_.clock->steady_now() >= rebuild_at_ && context.is_due_for_rebuild()) ports_.restart();
+    // A purge would read the damaged file, which ends the process.
+    for (bool continues = context.counters.damaged == 0; continues && !stopped_;)
+      continues = purge_->step();
   });
+}
+
+void real_node::record_damage(const std::string& sentence) const {
+  write_mark(options_.directory, damaged_mark, sentence);
+  ports_.on_damaged(sentence);
 }
 
 void real_node::update_disk_space_level() {

@@ -45,6 +45,10 @@ struct node_ports {
   /// Called with true or false before the first actor runs, and whenever the value may have
   /// changed.
   std::function<void(bool)> set_is_copy = [](bool) {};
+  /// Called once when damage is found, or was found by an earlier process. Any thread.
+  std::function<void(const std::string&)> on_damaged = [](const std::string&) {};
+  /// Called, perhaps several times, when a new start would rebuild the damaged node. Any thread.
+  std::function<void()> restart = [] {};
 };
 
 struct disk_state {

@@ -120,6 +120,27 @@ format_report node_context::own_format_report() const {
                           ports.clock->steady_now() >= started_at + options.format_delay};
 }
 
+void node_context::report_damage(const std::string& sentence) {
+  if (counters.damaged.exchange(1) == 0) ports.on_damaged(sentence);
+}
+
+bool node_context::is_due_for_rebuild() const {
+  if (counters.damaged == 0 || !active || partitions_with_leader < map.count()) return false;
+  const auto view = local_view();
+  const auto is_up = [&](member_number voter) {
+    const auto found = view->names.find(node_of(voter));
+    return found != view->names.end() &&
+           (found->first == options.self || view->connected.at(found->second));
+  };
+  for (std::size_t p = 0; p < partitions.size(); ++p) {
+    stored_membership stored;
+    if (!unpack(ports.state->members(static_cast<keys::partition_number>(p)), stored)) continue;
+    if (stored.members.voters.size() < 3 || !std::ranges::all_of(stored.members.voters, is_up))
+      return false;
+  }
+  return !view->connected.empty();
+}
+
 void node_context::publish_view(const roster& known, const std::set<node_number>& connected) {
   local_cluster_view view{.cluster = options.cluster,
                           .market = options.market,

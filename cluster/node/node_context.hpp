@@ -72,6 +72,8 @@ struct node_actors_ports {
   /// Called with a sentence for the operator when the node must stop, and must not start on this
   /// data again.
   std::function<void(const std::string&)> on_barred = [](const std::string&) {};
+  /// Called once, with a sentence for the operator, when the node has found damaged data.
+  std::function<void(const std::string&)> on_damaged = [](const std::string&) {};
 };
 
 /// The actors of a node's partitions, by number. One thread may add actors while others read.
@@ -120,6 +122,10 @@ struct node_context {
   void list_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink);
 
   format_report own_format_report() const;
+  void report_damage(const std::string& sentence);
+  /// Returns true if the node is damaged, and each of its replicas has two other voters, all of
+  /// which are connected. It should then stop, and join again without its data.
+  bool is_due_for_rebuild() const;
 
   std::shared_ptr<const local_cluster_view> local_view() const { return std::atomic_load(&view_); }
   void publish_view(const roster& known, const std::set<node_number>& connected);

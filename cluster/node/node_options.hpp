@@ -53,6 +53,7 @@ struct node_actors_options {
   std::size_t sync_every_bytes;  ///< bytes applied between two syncs of the state
   milliseconds backup_pause;
   clock_limits clocks;
+  milliseconds check_interval;  ///< see file_check.hpp and replica_comparison.hpp; 0: never
 };
 
 struct node_options {

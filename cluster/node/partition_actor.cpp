@@ -56,6 +56,7 @@ partition_actor::partition_actor(caf::actor_config& config, node_context& node,
                *this),
       host_(*this, number, node.host, node.limits, read_ports_of(node, number)),
       backup_(number, node, read_ports_of(node, number)),
+      comparison_(number, node, replica_, read_ports_of(node, number)),
       receiver_(number, host_, node, read_ports_of(node, number)),
       next_read_context_(has_bug(bug::tickets_reused) ? 0 : node.ports.entropy->next()) {
   constructed_.store(true, std::memory_order_release);
@@ -140,6 +141,7 @@ caf::message_handler partition_actor::raft_behavior() {
           [this](const leader_silence& silence) {
             replica_.set_leader_silence(silence.term, silence.ticks);
           },
+          [this](const replica_checksum& checksum) { comparison_.receive(checksum); },
           [this](log_compaction_request) { replica_.compact_log(); },
           [this](peer_lost lost) { replica_.on_peer_disconnected(lost.node); },
           [this](replica_command& command) { execute_replica_command(command); },
@@ -152,6 +154,7 @@ caf::message_handler partition_actor::raft_behavior() {
 
 void partition_actor::on_exit() {
   const problem stopping{code::shard_unavailable, "this node is stopping"};
+  comparison_.cancel();
   backup_.cancel();
   while (waves_.has_waiting_commands())
     waves_.start_next_wave([&](const request_envelope& request) { refuse(request, stopping); });
@@ -290,6 +293,7 @@ void partition_actor::tick() {
   if (sender_) sender_->tick();
   retry_switching_requests();
   backup_.tick(node_.ports.clock->steady_now());
+  comparison_.tick(accepts_requests() && !backup_.is_paused());
   if (handover_ && ++handover_->ticks > 2 * node_.options.raft.election_ticks) cancel_handover();
   if (const auto clock = node_.clock.state();
       clock == clock_state::wrong || clock == clock_state::disputed)
@@ -396,13 +400,14 @@ std::optional<idle_state> partition_actor::current_idle_state() const {
   if (ticks_without_work_ < node_.options.raft.election_ticks) return std::nullopt;
   // With home regions, replicas need ticks to prove the age of their rows.
   if (node_.ages.is_enabled() || !accepts_raft_messages()) return std::nullopt;
-  if (sender_ || handover_ || backup_.is_running()) return std::nullopt;
+  if (sender_ || handover_ || backup_.is_running() || comparison_.is_running()) return std::nullopt;
   if (replica_.is_leader() && node_.clock.state() != clock_state::right) return std::nullopt;
   if (!switching_requests_.empty() || !switching_scans_.empty()) return std::nullopt;
   std::optional<instant> until = instant{INT64_MAX};
   if (replica_.is_leader()) until = host_.is_leading() ? host_.idle_until() : std::nullopt;
   auto peers = replica_.peers_if_idle();
   if (!until || !peers) return std::nullopt;
+  if (replica_.is_leader()) until = std::min(*until, comparison_.due());
   return idle_state{.term = replica_.term(), .peers = *std::move(peers), .until = *until};
 }
 

@@ -24,6 +24,7 @@
 #include "cluster/node/idle_partitions.hpp"
 #include "cluster/node/node_context.hpp"
 #include "cluster/node/partition_backup.hpp"
+#include "cluster/node/replica_comparison.hpp"
 #include "cluster/node/slot_receiver.hpp"
 #include "cluster/node/slot_sender.hpp"
 #include "cluster/raft/replica.hpp"
@@ -133,7 +134,13 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
     backup_.on_applied(index);
   }
   void on_read_confirmed(const read_confirmation& read) override;
-  void on_rows_invalidated() override { age_.invalidate(); }
+  void on_rows_invalidated() override {
+    age_.invalidate();
+    comparison_.cancel();
+  }
+  std::function<void()> on_comparison_mark(std::uint64_t index) override {
+    return comparison_.on_mark(index);
+  }
   void on_started_leading() override;
   void on_stopped_leading(const problem& why) override;
   void on_leader_changed(const leader_hint& now) override;
@@ -161,6 +168,7 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   entity_host host_;
   command_waves waves_;
   partition_backup backup_;
+  replica_comparison comparison_;
   slot_receiver receiver_;
   std::optional<slot_sender> sender_;  ///< set while this node leads the source of a move
   std::uint64_t map_version_ = 0;      ///< the latest map on which this leader has acted
@@ -212,3 +220,4 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::membership_ended)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::snapshot_part)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::snapshot_acknowledgement)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::replica_command)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::replica_checksum)

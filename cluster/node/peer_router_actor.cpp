@@ -377,7 +377,7 @@ void peer_router_actor::forward_to_partition(keys::partition_number partition, M
     caf::anon_send(node_.partitions[partition], std::move(message));
 }
 
-// The next six messages are passed to the partition's actor, see partition_actor::raft_behavior.
+// The next seven messages are passed to the partition's actor, see partition_actor::raft_behavior.
 void peer_router_actor::handle_message(node_number, raft_message_batch& batch) {
   const auto partition = batch.partition;
   forward_to_partition(partition, std::move(batch));
@@ -388,6 +388,10 @@ void peer_router_actor::handle_message(node_number from, membership_query& query
 void peer_router_actor::handle_message(node_number, membership_ended& ended) {
   forward_to_partition(ended.partition, ended);
 }
+void peer_router_actor::handle_message(node_number, replica_checksum& checksum) {
+  forward_to_partition(checksum.partition, checksum);
+}
+
 void peer_router_actor::handle_message(node_number, snapshot_part& part) {
   const auto partition = part.chunk.partition;
   forward_to_partition(partition, std::move(part));

@@ -102,6 +102,7 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   void handle_message(node_number from, snapshot_part& part);
   void handle_message(node_number from, snapshot_acknowledgement& acknowledgement);
   void handle_message(node_number from, replica_command& command);
+  void handle_message(node_number from, replica_checksum& checksum);
   void handle_message(node_number from, remote_request& remote);
   void handle_message(node_number from, remote_responses& responses);
   void handle_message(node_number from, remote_scan& remote);

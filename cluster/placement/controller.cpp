@@ -84,6 +84,22 @@ bool holds_voter(const state& s, node_number number) {
   });
 }
 
+/// Returns true if each partition with a voter on this node has two others, and none on a removed
+/// node. So two damaged nodes are rebuilt one after the other.
+bool can_do_without(const state& s, node_number number) {
+  const auto is_lost = [&](member_number voter) {
+    const auto* host = find_node_by_number(s, node_of(voter));
+    return host == nullptr || is_removed(*host);
+  };
+  return s.partitions.size() >= map_of(s).group_count() &&
+         std::ranges::all_of(s.partitions, [&](const partition_members& p) {
+           const auto& voters = p.members.voters;
+           return !p.members.is_joint_consensus() &&
+                  (std::ranges::count(voters, number, node_of) == 0 ||
+                   (voters.size() >= 3 && std::ranges::none_of(voters, is_lost)));
+         });
+}
+
 bool accepts_replicas(const node& one) {
   return one.standing == node_standing::active && one.profile.role != node_role::gateway;
 }
@@ -155,6 +171,10 @@ decision_result on(const state& s, const join& c) {
   }
   const auto* lost =
       find_node_if(s, [&](const node& one) { return one.name == c.name && !is_removed(one); });
+  if (c.is_rebuild && (lost == nullptr || lost->standing != node_standing::active))
+    return problem{code::invalid_transition, "this node is leaving the cluster"};
+  if (c.is_rebuild && !can_do_without(s, lost->number))
+    return problem{code::shard_unavailable, "a partition of this node lacks two other replicas"};
   if (lost != nullptr && lost->number != c.replaces)
     return decision<event>{{}, {reply_bytes{packed(join_outcome{0, lost->number, 0, {}})}}, {}, {}};
   if (lost != nullptr) events.push_back(removed{lost->number});

@@ -111,6 +111,9 @@ struct join {
   std::string market = {};           ///< the id of the market that the joiner expects
   std::string payments = {};         ///< the joiner's `payment_mode::text`
   std::vector<outage> outages = {};  ///< of the earlier cluster; only the first node's count
+  /// The joiner still has the old node's data, which is damaged. It is refused unless the cluster
+  /// can do without that data.
+  bool is_rebuild = false;
 };
 /// Sent by a node that has started again, perhaps with other addresses. The reply is empty. Refused
 /// with `gone` if the node was removed, and with `forbidden` if the key is not the node's.
@@ -196,7 +199,7 @@ using command = std::variant<join, announce, drain, cancel_drain, remove, remove
                              record_members, open_format, split, merge, record_map, confirm_restore,
                              set_resizing, record_resizing, resize, record_outages>;
 RESALEHUB_DESCRIBE(join, key, name, region, address, http, admin, partitions, replaces, format,
-                   profile, restore, market, payments, outages)
+                   profile, restore, market, payments, outages, is_rebuild)
 RESALEHUB_DESCRIBE(announce, number, key, region, address, http, admin, profile)
 RESALEHUB_DESCRIBE(drain, node)
 RESALEHUB_DESCRIBE(cancel_drain, node)

@@ -483,8 +483,24 @@ void replica::apply_committed(raft_ready& ready) {
                             .term = ready.committed.back().term,
                             .lists = {},
                             .members = {}};
-  for (auto& entry : ready.committed)
-    if (carries_writes(entry)) entries.lists.push_back(std::move(entry.data));
+  for (auto& entry : ready.committed) {
+    if (carries_writes(entry)) {
+      entries.lists.push_back(std::move(entry.data));
+      continue;
+    }
+    // New members must be written together with their entry, so such a batch is not divided.
+    if (entry.type != 0 || ready.members || group_->term_of(entry.index - 1) != entry.term)
+      continue;
+    auto on_written = owner_.on_comparison_mark(entry.index);
+    if (entry.index == entries.index) entries.on_written = std::move(on_written);
+    else
+      ports_.applier->submit(committed_entries{.partition = options_.partition,
+                                               .index = entry.index,
+                                               .term = entry.term,
+                                               .lists = std::exchange(entries.lists, {}),
+                                               .members = {},
+                                               .on_written = std::move(on_written)});
+  }
   committed_ = entries.index;
   stalled_ticks_ = 0;
   if (ready.members) {

@@ -41,6 +41,9 @@ class replica_owner {
   /// Called when the leader contradicts entries that this replica has committed. The replica has
   /// closed, and leaves its files as they are.
   virtual void on_conflict() {}
+  /// Called when a comparison mark is committed. The applier calls the returned function, if it is
+  /// set, while the rows are those after that entry.
+  virtual std::function<void()> on_comparison_mark(std::uint64_t /*index*/) { return {}; }
 };
 
 struct replica_options {
@@ -88,6 +91,8 @@ class replica {
   /// Proposes a log entry. Returns its index, or nothing if the group accepts none now (see
   /// raft_group).
   std::optional<std::uint64_t> propose(std::string_view bytes);
+  /// The mark is an entry without data that is not the first of its term.
+  void propose_comparison_mark() { (void)propose({}); }
   /// Asks the group to confirm the leadership for a read. Returns false if it cannot do so now.
   bool read_index(std::uint64_t context);
   /// Carries out a command of the controller, unless the members have changed since it was sent.

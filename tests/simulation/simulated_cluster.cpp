@@ -48,6 +48,7 @@ node_actors_options options_for(const run_options& of) {
   out.replace_after = milliseconds{8000};
   out.clocks.jump_hold = milliseconds{0};  // workloads reach distant timers by moving all clocks
   out.clocks.outage = milliseconds{0};
+  out.check_interval = milliseconds{0};
   if (of.has_regions()) {
     out.placement.preferences = placement::divide_into_homes(region_names);
     out.read_age_max = *options{}.cluster_read_age_max_ms;
