@@ -56,9 +56,11 @@ add_executable(resalehub
   backup/backup_schedule.cpp
   backup/backup_store.cpp
   backup/backup_writer.cpp
+  backup/backup_watch.cpp
   backup/money_pause.cpp
   backup/new_cluster.cpp
   backup/rebuild_commands.cpp
+  backup/rehearsal.cpp
   backup/running_market.cpp
   backup/stopped_market.cpp
   backup/trial_data.cpp
@@ -74,11 +76,11 @@ add_executable(resalehub
   format2/old_entities.cpp
   format2/old_folder.cpp
   format2/old_store.cpp
-  format2/private_node.cpp
   format2/settled_market.cpp
   main.cpp
   owner_invitation.cpp
   picture_bucket_owner.cpp
+  private_node.cpp
   serve.cpp
   start_checks.cpp
   up_command.cpp

@@ -31,6 +31,7 @@ std::vector<char*> as_arguments(const std::vector<std::string>& command) {
   ::dup2(::open("/dev/null", O_RDONLY), STDIN_FILENO);
   ::dup2(log, STDOUT_FILENO);
   ::dup2(log, STDERR_FILENO);
+  ::closefrom(STDERR_FILENO + 1);  // the sockets of a running node would stay open
   ::execve(words[0], words, environment);
   ::_exit(127);
 }

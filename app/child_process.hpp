@@ -1,6 +1,6 @@
 #pragma once
 /// Starts a node as a child process, for `resalehub up` and `resalehub migrate`. The child gets
-/// SIGTERM when its parent ends. Runs on the main thread.
+/// SIGTERM when its parent ends. The calling thread must outlive the child.
 
 #include <sys/types.h>
 

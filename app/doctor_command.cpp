@@ -14,6 +14,7 @@
 
 #include "app/backup/backup_location.hpp"
 #include "app/backup/backup_schedule.hpp"
+#include "app/backup/rehearsal.hpp"
 #include "app/build_identity.hpp"
 #include "app/console.hpp"
 #include "app/damage.hpp"
@@ -196,7 +197,11 @@ void diagnose_backups(const options& set, const start_report& start, clock_port&
   const auto newest = location->load_newest_intact();
   if (!newest) return out.require(false, subject, newest.problem().detail);
   const auto* advice = "Look for backup_failed in the log of the node that leads partition 0.";
-  if (!*newest) return out.recommend(false, subject + ": none yet", advice);
+  if (!*newest)
+    return out.recommend(false, subject + ": none yet",
+                         has_backup_schedule(set)
+                             ? "A running cluster takes the first one within backup.interval_ms."
+                             : "Run `resalehub backup create`.");
   const auto& manifest = (*newest)->manifest;
   const bool will_join = !start.identity && !set.join->empty();
   if (const auto foreign = check_same_market(manifest, start.market); foreign && !will_join)
@@ -208,6 +213,14 @@ void diagnose_backups(const options& set, const start_report& start, clock_port&
       subject + ": the newest is of " + to_rfc3339(manifest.source.moment) + ", " +
           std::to_string(age.count() / 60'000) + " min old",
       is_scheduled ? advice : "Run `resalehub backup create`, or set backup.interval_ms.");
+  const auto last = read_rehearsal(*store);
+  if (!last)
+    return out.recommend(false, "rehearsal of a restore: none yet",
+                         "Run `resalehub backup rehearse`, or wait for the cluster's own.");
+  const auto fact = "rehearsal of a restore at " + to_rfc3339(last->at) + ": " +
+                    std::string{name_of(last->outcome)};
+  if (last->outcome == rehearsal_outcome::skipped) out.recommend(false, fact, last->detail);
+  else out.require(last->outcome == rehearsal_outcome::passed, fact, last->detail);
 }
 
 }  // namespace

@@ -53,8 +53,9 @@ void external_services::start(entity_router& entities, const cluster_admin& clus
   } else {
     money_ports = {.payments = make_sandbox_payment_port(entities),
                    .payouts = make_sandbox_payout_port(entities)};
-    mark_as_sandbox(psp::port);
-    mark_as_sandbox(payout_port::name);
+    if (*options_.payments_provider == "sandbox")
+      for (const auto port : std::initializer_list<std::string_view>{psp::port, payout_port::name})
+        mark_as_sandbox(port);
   }
   attach(psp::port, pause_refunds_after_restore(std::move(money_ports.payments), cluster));
   attach(payout_port::name, pause_payouts_after_restore(std::move(money_ports.payouts), cluster));

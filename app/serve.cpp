@@ -15,6 +15,7 @@
 #include "actors/market/settings_copy.hpp"
 #include "app/backup/backup_schedule.hpp"
 #include "app/backup/backup_store.hpp"
+#include "app/backup/backup_watch.hpp"
 #include "app/build_identity.hpp"
 #include "app/child_process.hpp"
 #include "app/console.hpp"
@@ -98,6 +99,7 @@ class server {
   ~server() {
     invitation_.reset();
     backups_.stop();
+    backup_watch_.stop();
     bucket_claim_ticker_.reset();
     if (exporter_) exporter_->stop();  // it reads the metrics of the other components
     services_.stop();
@@ -154,6 +156,7 @@ class server {
   std::unique_ptr<http_server> public_server_;
   std::unique_ptr<http_server> admin_server_;
   backup_schedule backups_{options_, entropy_};
+  backup_watch backup_watch_{options_};
   std::optional<picture_bucket_claim> bucket_claim_;
   std::optional<ticker> bucket_claim_ticker_;
   std::optional<owner_invitation> invitation_;
@@ -165,6 +168,7 @@ class server {
 result<done> server::start() {
   monitor_.add_metrics(own_metrics_);
   monitor_.add_metrics(backups_.metrics());
+  monitor_.add_metrics(backup_watch_.metrics());
   monitor_.add_metrics(services_.message_metrics());
   if (!options_.otlp_url->empty()) {
     exporter_ = std::make_unique<otlp_exporter>(options_, clock_, entropy_);
@@ -186,6 +190,7 @@ result<done> server::start() {
   if (auto opened = open_admin_listener(); !opened) return opened;
   if (exporter_) exporter_->start(monitor_.metrics());
   loops_->start();  // from here on, requests are answered
+  backup_watch_.start(*node_);
   backups_.start(*node_, host_and_port(*options_.admin_address, admin_port_));
   return done{};
 }
@@ -193,6 +198,7 @@ result<done> server::start() {
 void server::stop() {
   invitation_.reset();
   backups_.stop();
+  backup_watch_.stop();
   bucket_claim_ticker_.reset();
   monitor_.mark_not_ready();      // makes load balancers send requests to other nodes
   node_->hand_over_leadership();  // other nodes take over the partitions that this one leads

@@ -1353,6 +1353,13 @@ struct options {
       {0, no_limit},
       "Memory in which a node notes the rows that have changed. If more change between two "
       "backups, the next one reads their partitions whole."};
+  option<milliseconds> backup_rehearsal_interval_ms{
+      all,
+      "backup.rehearsal_interval_ms",
+      86'400'000,
+      {0, 31'536'000'000},
+      "How often a cluster with scheduled backups restores the newest one into a scratch folder "
+      "and verifies it. 0: never."};
   option<milliseconds> backup_retry_ms{
       all,
       "backup.retry_ms",

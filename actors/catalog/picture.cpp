@@ -105,6 +105,18 @@ decision<event> delete_picture(const state& s) {
   return d;
 }
 
+bool has_backups(const context& ctx) { return ctx.operations && ctx.operations->backups; }
+
+set_timer release_later(const state& s, const release_files& c, const context& ctx) {
+  return set_timer_at<command>("release/" + std::to_string(c.upload), ctx.now + s.terms.unused_ms,
+                               c);
+}
+
+void release_upload(const state& s, std::uint64_t upload, decision<event>& d) {
+  d.events.emplace_back(files_released{upload});
+  delete_objects(s, upload, d.effects);
+}
+
 decision<event> abandon_upload(const state& s) {
   return s.phase == phase::ready ? acknowledge({upload_ended{}}) : delete_picture(s);
 }
@@ -133,7 +145,11 @@ decision_result handle(const state& s, const begin_storing& c, const context& ct
   if (!s.is_open(c.upload) ||
       ctx.now - s.open_since.value_or(instant{}) > s.terms.upload_ms * 3 / 2)
     return used_upload_problem();
-  if (s.phase == phase::awaited) return acknowledge({storing_began{c.manifest}});
+  if (s.phase == phase::awaited) {
+    storing_began e{c.manifest};
+    if (s.has_files_in_bucket() && has_backups(ctx)) e.at = ctx.now;
+    return acknowledge({e});
+  }
   // Another version of the decoder may give other bytes, which must not mix with the stored ones.
   if (c.manifest != s.manifest) return used_upload_problem();
   return acknowledge();
@@ -179,7 +195,8 @@ decision_result handle(const state& s, const sweep& c, const context& ctx) {
   if (c.store == store_kind::s3_direct)
     d.effects.push_back(delete_from_bucket(source_key(s.source.id, c.upload)));
   // A gateway may have written an object after the picture was deleted.
-  if (c.store != store_kind::cluster && !is_open && c.upload != s.stored_upload)
+  if (c.store != store_kind::cluster && !is_open && c.upload != s.stored_upload &&
+      !s.kept_uploads.contains(c.upload))
     delete_objects(s, c.upload, d.effects);
   return d;
 }
@@ -205,7 +222,22 @@ decision_result handle(const state& s, const count_private_use& c, const context
 decision_result handle(const state& s, const collect&, const context& ctx) {
   if (s.uses > 0) return acknowledge();
   const auto due = s.touched_at + s.terms.unused_ms;
-  return ctx.now < due ? acknowledge({}, {collect_at(due)}) : delete_picture(s);
+  if (ctx.now < due) return acknowledge({}, {collect_at(due)});
+  if (s.phase != phase::ready || !s.has_files_in_bucket() || !has_backups(ctx))
+    return delete_picture(s);
+  const release_files later{.upload = s.stored_upload,
+                            .stored_at = s.stored_at.value_or(instant{}),
+                            .deleted_at = ctx.now};
+  return acknowledge({files_kept{}, deleted{}}, {release_later(s, later, ctx)});
+}
+
+decision_result handle(const state& s, const release_files& c, const context& ctx) {
+  auto d = acknowledge();
+  if (!s.kept_uploads.contains(c.upload)) return d;
+  if (has_backups(ctx) && ctx.operations->backups->may_have_one_between(c.stored_at, c.deleted_at))
+    d.effects.emplace_back(release_later(s, c, ctx));
+  else release_upload(s, c.upload, d);
+  return d;
 }
 
 decision_result handle(const state& s, const moderation::verdict& c, const context& ctx) {
@@ -214,7 +246,10 @@ decision_result handle(const state& s, const moderation::verdict& c, const conte
 }
 
 decision_result handle(const state& s, const erase_person& c, const context&) {
-  return c.person == s.source.owner ? delete_picture(s) : acknowledge();
+  if (c.person != s.source.owner) return acknowledge();
+  auto d = delete_picture(s);
+  for (const auto upload : s.kept_uploads) release_upload(s, upload, d);
+  return d;
 }
 
 }  // namespace
@@ -225,7 +260,7 @@ RESALEHUB_SENDERS(sent<announce>{sent_by::person},
                                                     sent_by::entity<listing_id, room_id>},
                   sent<count_private_use>{sent_by::entity<listing_id, order_id, dispute_id>},
                   sent<moderation::verdict>{sent_by::entity<moderation::case_id>},
-                  sent<sweep, collect, erase_person>{sent_by::self})
+                  sent<sweep, collect, release_files, erase_person>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (s.phase == phase::absent && !std::holds_alternative<announce>(c)) return entity_not_found();
@@ -247,6 +282,7 @@ void apply_event(state& s, const storing_began& e) {
   s.phase = phase::storing;
   s.manifest = e.manifest;
   s.stored_upload = s.upload;
+  s.stored_at = e.at;
 }
 void apply_event(state& s, const chunk_stored&) { ++s.chunks; }
 void apply_event(state& s, const completed&) { s.phase = phase::ready; }
@@ -260,6 +296,8 @@ void apply_event(state& s, const count_hidden_use& e) {
   s.hidden_uses = s.hidden_uses.value_or(0) + e.change;
 }
 void apply_event(state& s, const judged& e) { s.standing = e.standing; }
+void apply_event(state& s, const files_kept&) { s.kept_uploads.insert(s.stored_upload); }
+void apply_event(state& s, const files_released& e) { s.kept_uploads.erase(e.upload); }
 void apply_event(state& s, const deleted&) {
   s.phase = phase::deleted;
   s.open_since.reset();

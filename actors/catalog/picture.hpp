@@ -14,6 +14,7 @@
 #include <variant>
 #include <vector>
 
+#include <set>
 #include "actors/accounts/picture_use.hpp"
 #include "actors/market/moderation.hpp"
 
@@ -96,6 +97,10 @@ struct state {
   instant touched_at;                       ///< time of the last upload or change of `uses`
   moderation::standing standing;
   std::uint64_t version = 0;
+  since_format<8, instant> stored_at;  ///< of `stored_upload`; only set while backups are kept
+  /// Deleted uploads whose objects stay in the bucket, because a backup may refer to them.
+  std::set<std::uint64_t> kept_uploads;
+  static constexpr std::string_view packed_only_if_set[] = {"kept_uploads"};
 
   /// Once a use was hidden or private, the picture needs a visible one. So deleting a rejected
   /// listing does not bring its pictures back.
@@ -107,7 +112,7 @@ struct state {
   }
 };
 RESALEHUB_DESCRIBE(state, phase, source, terms, upload, open_since, manifest, stored_upload, chunks,
-                   uses, touched_at, standing, version, hidden_uses)
+                   uses, touched_at, standing, version, hidden_uses, stored_at, kept_uploads)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -143,6 +148,13 @@ struct sweep {
   store_kind store;
 };
 struct collect {};  ///< Sent by a timer: deletes the picture if it is still unused.
+/// Sent by a timer: deletes the objects of a kept upload, unless a backup of its time is left.
+struct release_files {
+  std::uint64_t upload;
+  instant stored_at;
+  instant deleted_at;
+};
+RESALEHUB_DESCRIBE(release_files, upload, stored_at, deleted_at)
 RESALEHUB_DESCRIBE(announce, source, terms)
 RESALEHUB_DESCRIBE(begin_storing, upload, manifest)
 RESALEHUB_DESCRIBE(store_chunk, upload, number, bytes)
@@ -162,6 +174,7 @@ struct announced {
 };
 struct storing_began {
   picture::manifest manifest;
+  since_format<8, instant> at = {};
 };
 struct chunk_stored {};
 struct completed {};
@@ -175,10 +188,16 @@ struct judged {
   moderation::standing standing;
 };
 struct deleted {};
-using event = std::variant<announced, storing_began, chunk_stored, completed, upload_ended,
-                           use_counted, count_hidden_use, judged, deleted, adopted>;
+struct files_kept {};  ///< precedes `deleted`
+struct files_released {
+  std::uint64_t upload;
+};
+using event =
+    std::variant<announced, storing_began, chunk_stored, completed, upload_ended, use_counted,
+                 count_hidden_use, judged, deleted, adopted, files_kept, files_released>;
 RESALEHUB_DESCRIBE(announced, source, terms, upload, at)
-RESALEHUB_DESCRIBE(storing_began, manifest)
+RESALEHUB_DESCRIBE(storing_began, manifest, at)
+RESALEHUB_DESCRIBE(files_released, upload)
 RESALEHUB_DESCRIBE(use_counted, change, at)
 RESALEHUB_DESCRIBE(judged, standing)
 
@@ -209,12 +228,12 @@ struct view {
 RESALEHUB_DESCRIBE(grant, upload, at, is_direct)
 RESALEHUB_DESCRIBE(view, id, url, content_type, largest, status)
 
-RESALEHUB_PROTOCOL(
-    picture_id, view,
-    command_list<client_reply<view, finish>, internal_reply<grant, announce>,
-                 no_reply<begin_storing, store_chunk, refuse, sweep, collect, count_use,
-                          count_hidden_use, moderation::verdict, erase_person, count_private_use>>,
-    query_list<internal_reply<state, read_state>, no_reply<check_usable>,
-               internal_reply<moderation::submission, moderation::read_reported>>)
+RESALEHUB_PROTOCOL(picture_id, view,
+                   command_list<client_reply<view, finish>, internal_reply<grant, announce>,
+                                no_reply<begin_storing, store_chunk, refuse, sweep, collect,
+                                         count_use, count_hidden_use, moderation::verdict,
+                                         erase_person, count_private_use, release_files>>,
+                   query_list<internal_reply<state, read_state>, no_reply<check_usable>,
+                              internal_reply<moderation::submission, moderation::read_reported>>)
 
 }  // namespace resalehub::picture

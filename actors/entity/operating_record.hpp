@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include <algorithm>
 #include "base/described.hpp"
 #include "base/time.hpp"
 
@@ -25,10 +26,24 @@ struct outages_counted {
 };
 RESALEHUB_DESCRIBE(outages_counted, lost, until)
 
+/// The backups in the location, as this node has last read them.
+struct kept_backups {
+  static constexpr std::uint32_t since_format = 8;
+  instant read_at = {};
+  std::vector<instant> moments = {};
+
+  bool may_have_one_between(instant from, instant until) const {
+    return read_at <= until ||
+           std::ranges::any_of(moments, [&](instant one) { return from <= one && one <= until; });
+  }
+};
+
 struct operating_record {
   bool is_copy = false;              ///< the market was restored, and nobody has confirmed that yet
   bool is_in_outage = false;         ///< an outage is not in `outages` yet, so no timer may fire
   std::vector<outage> outages = {};  ///< oldest first; none before data format 8
+  /// Not set without a backup location, and before the format that `kept_backups` declares.
+  std::optional<kept_backups> backups = {};
 };
 
 using operating_pointer = std::shared_ptr<const operating_record>;

@@ -3,6 +3,7 @@
 #include "actors/accounts/deletion.hpp"
 #include "actors/runtime/stored_rows.hpp"
 #include "app/backup/new_cluster.hpp"
+#include "app/backup/rehearsal.hpp"
 #include "app/backup/running_market.hpp"
 #include "app/backup/stopped_market.hpp"
 #include "app/console.hpp"
@@ -43,8 +44,6 @@ class backup_command {
   result<write_list> make_later_erasures(const backup_location& location,
                                          const backup_manifest& newest,
                                          const std::vector<backup_manifest>& restored);
-  result<done> read_chunks(const std::vector<backup_manifest>& chain,
-                           const std::function<void(std::string_view)>& use);
 
   backup_store& store_;
   const backup_options& wanted_;
@@ -57,6 +56,8 @@ result<std::string> backup_command::run() {
     TRY(made, create());
     return describe_backups({made});
   }
+  if (wanted_.chosen == backup_subcommand::rehearse)
+    return rehearse_restore(store_, options_, ports_);
   TRY(location, backup_location::open(store_));
   if (const auto& missing = location.missing_catalog()) {
     if (location.catalog().empty()) return *missing;
@@ -73,7 +74,7 @@ result<std::string> backup_command::run() {
   TRY(manifest, location.load_manifest(chosen->manifest));
   TRY(chain, location.load_chain(manifest));
   if (wanted_.chosen == backup_subcommand::restore) return restore(location, chain);
-  TRY_VOID(read_chunks(chain, [](std::string_view) {}));
+  TRY_VOID(location.read_chunks(chain, [](std::string_view) {}));
   return "the backup of " + to_rfc3339(chosen->moment) + " is complete and undamaged";
 }
 
@@ -117,7 +118,7 @@ result<std::string> backup_command::restore(const backup_location& location,
                                                     .source_cluster = source.cluster,
                                                     .is_isolated = is_isolated},
                           .import_rows = [&](state_store& state) {
-                            auto read = read_chunks(
+                            auto read = location.read_chunks(
                                 chain, [&](std::string_view rows) { state.import_rows(rows); });
                             if (read) state.import_rows(erasures.bytes());
                             return read;
@@ -152,24 +153,11 @@ result<write_list> backup_command::make_later_erasures(
   return rows;
 }
 
-result<done> backup_command::read_chunks(const std::vector<backup_manifest>& chain,
-                                         const std::function<void(std::string_view)>& use) {
-  for (const auto& manifest : chain)
-    for (const auto& name : manifest.chunks) {
-      TRY(rows, store_.read(name));
-      use(rows);
-    }
-  return done{};
-}
-
 }  // namespace
 
 int run_backup(const backup_options& wanted, const options& set, const backup_ports& ports) {
-  auto store = backup_store::open(
-      set, ports.clock, *set.backup_retry_ms, [&](milliseconds time) -> std::optional<problem> {
-        if (ports.signals.pause(time)) return std::nullopt;
-        return problem{code::internal, "A signal has stopped the command."};
-      });
+  auto store =
+      backup_store::open(set, ports.clock, *set.backup_retry_ms, pause_until_signal(ports.signals));
   if (!store) return print_error(store.problem().detail);
   const auto text = backup_command{*store, wanted, set, ports}.run();
   return text ? print(*text) : print_error(text.problem().detail, exit_refused);

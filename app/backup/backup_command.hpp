@@ -11,7 +11,7 @@ namespace resalehub {
 
 class stop_signals;
 
-enum class backup_subcommand { create, list, verify, restore };
+enum class backup_subcommand { create, list, verify, restore, rehearse };
 
 struct backup_options {
   backup_subcommand chosen = backup_subcommand::list;

@@ -96,6 +96,16 @@ result<std::vector<backup_manifest>> backup_location::load_chain(
   return chain;
 }
 
+result<done> backup_location::read_chunks(const std::vector<backup_manifest>& chain,
+                                          const std::function<void(std::string_view)>& use) const {
+  for (const auto& manifest : chain)
+    for (const auto& name : manifest.chunks) {
+      TRY(rows, store_->read(name));
+      use(rows);
+    }
+  return done{};
+}
+
 result<std::set<deletion_id>> backup_location::find_erasures(const backup_manifest& last) const {
   std::set<deletion_id> found{last.pending_erasures.begin(), last.pending_erasures.end()};
   for (auto one = last;;) {

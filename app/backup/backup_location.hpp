@@ -31,6 +31,9 @@ class backup_location {
   result<std::optional<named_manifest>> load_newest_intact() const;
   /// Returns the full backup and the later ones that lead up to `last`, in this order.
   result<std::vector<backup_manifest>> load_chain(const backup_manifest& last) const;
+  /// Passes the write lists of a chain to `use`, in order.
+  result<done> read_chunks(const std::vector<backup_manifest>& chain,
+                           const std::function<void(std::string_view)>& use) const;
   /// Returns all erasures that `last` and its intact parents know.
   result<std::set<deletion_id>> find_erasures(const backup_manifest& last) const;
 

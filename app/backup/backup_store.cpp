@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <future>
 
+#include "app/stop_signals.hpp"
 #include "gateway/auth/digest.hpp"
 #include "storage/data_directory.hpp"
 
@@ -24,29 +25,41 @@ bool is_content_name(std::string_view name) {
 
 }  // namespace
 
-result<backup_store> backup_store::open(const options& set, const clock_port& clock,
-                                        milliseconds retry_for, backup_pause pause) {
-  TRY(cipher, backup_cipher::make(*set.backup_secret));
+backup_pause pause_until_signal(stop_signals& signals) {
+  return [&signals](milliseconds time) -> std::optional<problem> {
+    if (signals.pause(time)) return std::nullopt;
+    return problem{code::internal, "A signal has stopped the command."};
+  };
+}
+
+result<backup_store> backup_store::open_bucket(const options& set, const clock_port& clock,
+                                               milliseconds retry_for, backup_pause pause) {
+  if (set.s3_url->empty()) return problem{code::validation_failed, "Set s3.url."};
+  TRY_VOID(check_s3_options(set));
   backup_store store;
-  store.cipher_ = cipher;
-  store.folder_ = *set.backup_location;
   store.clock_ = &clock;
   store.retry_for_ = retry_for;
   store.pause_ = std::move(pause);
-  if (store.folder_.starts_with(bucket_scheme)) {
-    if (set.s3_url->empty()) return problem{code::validation_failed, "Set s3.url."};
-    TRY_VOID(check_s3_options(set));
-    store.folder_.erase(0, bucket_scheme.size());
-    const async_client_options one_at_a_time{.connections_max = 1,
-                                             .queued_max = 1,
-                                             .addresses = address_policy::any};
-    store.client_ = std::make_unique<async_client>(one_at_a_time, clock);
-    store.bucket_ = make_s3_bucket(set, *store.client_, clock, bucket_call_timeout);
-    store.bucket_url_ = *set.s3_url;
-  }
+  const async_client_options one_at_a_time{.connections_max = 1,
+                                           .queued_max = 1,
+                                           .addresses = address_policy::any};
+  store.client_ = std::make_unique<async_client>(one_at_a_time, clock);
+  store.bucket_ = make_s3_bucket(set, *store.client_, clock, bucket_call_timeout);
+  store.bucket_url_ = *set.s3_url;
+  return store;
+}
+
+result<backup_store> backup_store::open(const options& set, const clock_port& clock,
+                                        milliseconds retry_for, backup_pause pause) {
+  TRY(cipher, backup_cipher::make(*set.backup_secret));
+  const bool is_bucket = set.backup_location->starts_with(bucket_scheme);
+  TRY(store, is_bucket ? open_bucket(set, clock, retry_for, pause) : backup_store{});
+  store.cipher_ = cipher;
+  store.folder_ = set.backup_location->substr(is_bucket ? bucket_scheme.size() : 0);
+  store.pause_ = std::move(pause);
   if (store.folder_.empty())
     return problem{code::validation_failed, "Set backup.location to a folder or to s3:PREFIX."};
-  return store;
+  return std::move(store);
 }
 
 std::string backup_store::name_of_content(std::string_view content) const {
@@ -76,7 +89,7 @@ result<std::string> backup_store::read(const std::string& name) {
     return problem{code::not_found, file + " is missing."};
   if (!bytes) return bytes.problem();
   auto content = cipher_.decrypt(*bytes);
-  if (!content || (name != catalog_name && name != name_of_content(*content)))
+  if (!content || (is_content_name(name) && name != name_of_content(*content)))
     return problem{code::gone, file + " is damaged, or backup.secret is wrong."};
   return *std::move(content);
 }
@@ -113,14 +126,21 @@ result<std::vector<std::string>> backup_store::list_all() {
     return problem{code::internal, folder_ + " cannot be read: " + failed.message()};
   }
   const auto prefix = folder_ + "/";
+  TRY_VOID(list_bucket(
+      prefix, [&](const std::string& key) { names.push_back(key.substr(prefix.size())); }));
+  return names;
+}
+
+result<done> backup_store::list_bucket(const std::string& prefix,
+                                       const std::function<void(const std::string&)>& use) {
   for (std::string after;;) {
     TRY(response, call_bucket([&](object_bucket::callback then) {
           bucket_->list(prefix, after, std::move(then));
         }));
     const auto page = listable_bucket::parse_keys(response);
     for (const auto& key : page.keys)
-      if (key.starts_with(prefix)) names.push_back(key.substr(prefix.size()));
-    if (page.is_last || page.keys.empty() || page.keys.back() <= after) return names;
+      if (key.starts_with(prefix)) use(key);
+    if (page.is_last || page.keys.empty() || page.keys.back() <= after) return done{};
     after = page.keys.back();
   }
 }

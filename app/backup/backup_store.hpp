@@ -12,6 +12,8 @@ namespace resalehub {
 
 /// Waits for the time, which may be 0. Returns a problem if the work must end.
 using backup_pause = std::function<std::optional<problem>(milliseconds)>;
+class stop_signals;
+backup_pause pause_until_signal(stop_signals& signals);
 
 class backup_store {
  public:
@@ -19,6 +21,10 @@ class backup_store {
   /// S3 that fails is repeated for `retry_for`. Every function calls `pause` at least once.
   static result<backup_store> open(const options& set, const clock_port& clock,
                                    milliseconds retry_for, backup_pause pause);
+
+  /// Returns a store for the whole bucket of s3.url, which is only good for `list_bucket`.
+  static result<backup_store> open_bucket(const options& set, const clock_port& clock,
+                                          milliseconds retry_for, backup_pause pause);
 
   const backup_cipher& cipher() const { return cipher_; }
   std::string name_of_content(std::string_view content) const;
@@ -31,8 +37,12 @@ class backup_store {
   result<done> remove(const std::string& name);
   /// Returns the files that are named after their content, and unfinished ones of that kind.
   result<std::vector<std::string>> list();
+  /// Passes the key of each object with this prefix in the bucket of s3.url to `use`.
+  result<done> list_bucket(const std::string& prefix,
+                           const std::function<void(const std::string&)>& use);
 
   static constexpr auto catalog_name = "catalog";
+  static constexpr auto rehearsal_name = "rehearsal";  ///< see rehearsal.hpp
 
  private:
   result<std::string> read_encrypted(const std::string& name);

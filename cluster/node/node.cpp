@@ -124,6 +124,9 @@ class real_node final : public node {
   void stop_replaced_cluster(std::string evidence) override {
     actors_->stop_replaced_cluster(std::move(evidence));
   }
+  void set_kept_backups(kept_backups backups) override {
+    caf::anon_send(actors_->shared_context().peer_router, std::move(backups));
+  }
   clock_guard& clock() override { return actors_->shared_context().clock; }
   void reload_certificates() override { links_->reload_certificates(); }
   bool leads(keys::partition_number partition) const override {

@@ -82,6 +82,7 @@ class node {
   /// Returns the clock that follows the majority of the nodes (clock_guard.hpp).
   virtual clock_guard& clock() = 0;
   virtual void reload_certificates() = 0;
+  virtual void set_kept_backups(kept_backups backups) = 0;
   /// Stops all connected nodes for good. `evidence` completes "A newer cluster of this market".
   virtual void stop_replaced_cluster(std::string evidence) = 0;
   virtual bool leads(keys::partition_number partition) const = 0;

@@ -155,10 +155,13 @@ void node_context::publish_view(const roster& known, const std::set<node_number>
 }
 
 void node_context::publish_operations(const roster& known) {
-  operating_record record{.is_copy = is_copy(known.restore),
-                          .is_in_outage = outages.is_in_outage(),
-                          .outages = known.outages};
-  std::atomic_store(&operations_, std::make_shared<const operating_record>(std::move(record)));
+  const auto record = std::make_shared<operating_record>();
+  record->is_copy = is_copy(known.restore);
+  record->is_in_outage = outages.is_in_outage();
+  record->outages = known.outages;
+  if (options.has_backups && cluster_format >= kept_backups::since_format)
+    record->backups = backups;
+  std::atomic_store(&operations_, operating_pointer{record});
 }
 
 bool node_context::can_serve() const {

@@ -54,6 +54,7 @@ struct node_actors_options {
   milliseconds backup_pause;
   clock_limits clocks;
   milliseconds check_interval;  ///< see file_check.hpp and replica_comparison.hpp; 0: never
+  bool has_backups;
 };
 
 struct node_options {

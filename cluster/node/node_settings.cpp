@@ -65,7 +65,8 @@ node_actors_options actors_options_of(const options& set) {
       .clocks = {.skew_max = *set.clock_skew_max_ms,
                  .jump_hold = *set.clock_jump_hold_ms,
                  .outage = *set.clock_outage_ms},
-      .check_interval = *set.storage_check_interval_ms};
+      .check_interval = *set.storage_check_interval_ms,
+      .has_backups = !set.backup_location->empty()};
 }
 
 }  // namespace

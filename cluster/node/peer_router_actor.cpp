@@ -158,6 +158,10 @@ caf::behavior peer_router_actor::make_behavior() {
             forwarder_.deliver_responses();
           },
           [this](remote_pushes& pushes) { send_to_all(pushes); },
+          [this](kept_backups& backups) {
+            node_.backups = std::move(backups);
+            node_.publish_operations(roster_);
+          },
           [this](roster& newer) { update_roster(std::move(newer)); },
           [this](const partition_map& newer) { update_map(newer); },
           [this](cluster_status_request& request) { request.callback(current_cluster_status()); },

@@ -1,5 +1,5 @@
 #pragma once
-/// The node into which a migration imports: a child process with default options, so it has only
+/// The node of a migration or a rehearsal: a child process with default options, so it has only
 /// sandboxes and sends nothing. It has no public listener, and its admin listener on loopback wants
 /// a random token. Main thread.
 
@@ -10,7 +10,7 @@
 #include "app/admin_client.hpp"
 #include "app/backup/backup_command.hpp"
 
-namespace resalehub::format2 {
+namespace resalehub {
 
 class private_node {
  public:
@@ -20,7 +20,9 @@ class private_node {
   ~private_node() { (void)stop(); }
 
   /// Returns when the node is ready. Of `set` it gets only the sizes that protect the machine.
-  result<done> start(const std::filesystem::path& directory, const options& set);
+  /// `values` sets further options, through the environment.
+  result<done> start(const std::filesystem::path& directory, const options& set,
+                     const std::map<const any_option*, std::string>& values = {});
   const admin_client_options& admin() const { return admin_; }
   /// Waits until the process has ended. Fails unless it ended well.
   result<done> stop();
@@ -35,4 +37,4 @@ class private_node {
   admin_client_options admin_{};
 };
 
-}  // namespace resalehub::format2
+}  // namespace resalehub

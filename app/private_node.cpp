@@ -1,4 +1,4 @@
-#include "app/format2/private_node.hpp"
+#include "app/private_node.hpp"
 
 #include <signal.h>
 #include <sys/wait.h>
@@ -10,7 +10,7 @@
 #include "app/stop_signals.hpp"
 #include "base/text.hpp"
 
-namespace resalehub::format2 {
+namespace resalehub {
 namespace {
 
 constexpr milliseconds private_node_poll_interval{20};
@@ -21,27 +21,27 @@ constexpr milliseconds private_request_timeout{3'600'000};
 
 }  // namespace
 
-result<done> private_node::start(const std::filesystem::path& directory, const options& set) {
+result<done> private_node::start(const std::filesystem::path& directory, const options& set,
+                                 const std::map<const any_option*, std::string>& values) {
   log_path_ = directory.string() + ".log";
   std::string token(32, '\0');
   ports_.entropy.fill_with_random_bytes(token.data(), token.size());
   admin_.token = to_hex(token);
   admin_.timeout = private_request_timeout;
 
-  auto token_variable = set.admin_token.environment_name() + '=' + admin_.token;
-  std::vector<char*> environment{token_variable.data()};
+  std::vector variables{set.admin_token.environment_name() + '=' + admin_.token};
+  for (const auto& [option, value] : values)
+    if (!value.empty()) variables.push_back(option->environment_name() + '=' + value);
+  std::vector<char*> environment;
+  for (auto& one : variables) environment.push_back(one.data());
   for (char** variable = environ; *variable != nullptr; ++variable)
     if (!std::string_view{*variable}.starts_with("RESALEHUB_")) environment.push_back(*variable);
   environment.push_back(nullptr);
 
-  std::error_code ignored;  // the child then fails to start
-  std::vector<std::string> command{std::filesystem::read_symlink("/proc/self/exe", ignored),
-                                   "serve",
-                                   "--data-dir=" + directory.string(),
-                                   "--node.role=data",
-                                   "--admin.port=0",
-                                   "--links.port=0",
-                                   "--log.level=error"};
+  std::vector<std::string> command{
+      own_command().front(), "serve",          "--data-dir=" + directory.string(),
+      "--node.role=data",    "--admin.port=0", "--links.port=0",
+      "--log.level=error"};
   for (const auto* size : {&set.storage_free_min_bytes, &set.storage_state_cache_bytes,
                            &set.entities_memory_bytes, &set.auth_argon2_memory_bytes})
     command.push_back("--" + std::string{size->name()} + '=' + std::to_string(**size));
@@ -61,7 +61,7 @@ result<done> private_node::start(const std::filesystem::path& directory, const o
     admin_.addresses = {address};
     if (admin_client{admin_}.is_ready()) return done{};
   }
-  return problem{code::internal, "The node for the import was not ready after two minutes."};
+  return problem{code::internal, "The temporary node was not ready after two minutes."};
 }
 
 result<done> private_node::stop() {
@@ -95,7 +95,7 @@ problem private_node::describe_end(int status) const {
   std::string last;
   for (std::string line; std::getline(log, line);) last = line;
   return {code::internal,
-          "The node for the import " + exit_description(status) + ". Its last line: " + last};
+          "The temporary node " + exit_description(status) + ". Its last line: " + last};
 }
 
-}  // namespace resalehub::format2
+}  // namespace resalehub
