@@ -66,6 +66,7 @@ add_executable(resalehub
   backup/trial_data.cpp
   child_process.cpp
   damage.cpp
+  doctor_bundle.cpp
   doctor_command.cpp
   doctor_providers.cpp
   external_services.cpp

@@ -65,7 +65,8 @@ class admin_client {
   result<std::string> read_market_picture(const std::string& hash);
   result<std::string> add_market_picture(const std::string& bytes);
 
-  /// These two return the body of the response.
+  /// These three return the body of the response.
+  result<std::string> get(const std::string& path) { return send({"GET", path, ""}); }
   result<std::string> post(const std::string& path, std::string body,
                            const std::string& content_type);
   result<std::string> put(const std::string& path, std::string body,

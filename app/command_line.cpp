@@ -118,6 +118,10 @@ void add_serve_config_and_cluster_commands(CLI::App& app, const options& default
   doctor
       ->add_option("--mail-to", into.test_mail_recipient, "Gets the test mail; default: mail.from.")
       ->needs(providers);
+  doctor
+      ->add_option("--bundle", into.bundle_file,
+                   "Also write what somebody needs to help, without secrets and personal data.")
+      ->type_name("FILE");
 
   auto* migrate =
       app.add_subcommand("migrate", "Turn a data directory of format 2 into a current one.");

@@ -37,8 +37,9 @@ struct command_line {
   flags node_flags;  ///< for `serve`, `config explain`, `doctor`, `backup` and `cluster init`
   bool runs_demo = false;
   bool explain_as_json = false;
-  bool tries_providers = false;  ///< for `doctor`, like the next
+  bool tries_providers = false;  ///< for `doctor`, like the next two
   std::string test_mail_recipient;
+  std::string bundle_file;
   std::vector<std::string> migrate_from;
   backup_options backup;
   sharetribe::convert_options sharetribe_files;

@@ -18,6 +18,7 @@
 #include "app/build_identity.hpp"
 #include "app/console.hpp"
 #include "app/damage.hpp"
+#include "app/doctor_bundle.hpp"
 #include "app/doctor_providers.hpp"
 #include "app/format2/migrate_command.hpp"
 #include "app/start_checks.hpp"
@@ -41,15 +42,19 @@ class diagnosis final : public check_report {
     print_line(holds, "warning  ", fact, advice);
   }
   bool has_error() const { return has_error_; }
+  const std::string& text() const { return text_; }
 
  private:
-  static void print_line(bool holds, const char* severity, const std::string& fact,
-                         const std::string& advice) {
-    print(holds ? "ok       " + fact
-                : severity + fact + (advice.empty() ? "" : "\n         " + advice));
+  void print_line(bool holds, const char* severity, const std::string& fact,
+                  const std::string& advice) {
+    const auto line = holds ? "ok       " + fact
+                            : severity + fact + (advice.empty() ? "" : "\n         " + advice);
+    print(line);
+    text_ += line + '\n';
   }
 
   bool has_error_ = false;
+  std::string text_;
 };
 
 std::string as_mebibytes(std::int64_t bytes) {
@@ -134,6 +139,10 @@ void diagnose_limits(const options& set, diagnosis& out) {
                 "limit of open files: " + std::to_string(files.rlim_cur),
                 "Raise it to " + std::to_string(files_needed) +
                     " (ulimit -n, LimitNOFILE), or lower limits.connections.");
+
+  if (rlimit size{}; ::getrlimit(RLIMIT_FSIZE, &size) == 0 && size.rlim_cur != RLIM_INFINITY)
+    out.recommend(false, "limit on the size of a file: " + std::to_string(size.rlim_cur) + " bytes",
+                  "Remove it (ulimit -f, LimitFSIZE): a write beyond it ends the node.");
 
   std::int64_t memory = ::sysconf(_SC_PHYS_PAGES) * ::sysconf(_SC_PAGESIZE);
   if (std::int64_t limit = 0; std::ifstream{"/sys/fs/cgroup/memory.max"} >> limit)
@@ -255,6 +264,11 @@ int run_doctor(const command_line& line, const options& set, clock_port& clock,
   diagnose_certificate({*set.http_certificate, *set.http_key}, out);
   diagnose_certificate(admin_tls_files(set), out);
   diagnose_certificate({*set.links_certificate, *set.links_key, *set.links_authority}, out);
+  if (!line.bundle_file.empty()) {
+    const auto written = write_bundle(line.bundle_file, set, out.text());
+    out.require(written.ok(), "bundle in " + line.bundle_file,
+                written ? "" : written.problem().detail);
+  }
   if (line.tries_providers) try_providers(set, line.test_mail_recipient, clock, entropy, out);
   return out.has_error() ? exit_refused : 0;
 }

@@ -57,6 +57,7 @@ int run(int count, char** words) {
   if (sodium_init() < 0) return print_error("libsodium cannot be initialised");
   stop_signals signals;
   std::signal(SIGPIPE, SIG_IGN);
+  std::signal(SIGXFSZ, SIG_IGN);  // the write then fails, with a message that names the file
   raise_limit_of_open_files();
 
   command_line line;

@@ -13,6 +13,8 @@
 #include <mutex>
 #include <thread>
 
+#include <spdlog/pattern_formatter.h>
+#include <spdlog/sinks/ringbuffer_sink.h>
 #include "base/json_write.hpp"
 #include "base/this_thread.hpp"
 #include "base/utf8.hpp"
@@ -24,6 +26,7 @@ namespace {
 constexpr std::size_t buffer_bytes_max = 4 << 20;
 /// The longest wait of a line in the buffer. Warnings and errors are written at once.
 constexpr std::chrono::milliseconds flush_delay_max{100};
+constexpr std::size_t recent_lines_max = 1000;
 
 /// Collects lines in memory; its thread writes them together. A line wakes this thread only if
 /// the buffer was empty, because a wake-up per line took a sixth of the time of a small request.
@@ -88,6 +91,7 @@ class buffered_sink final : public spdlog::sinks::base_sink<std::mutex> {
 
 // The logger is set only by open_log and close_log, while no other thread logs.
 std::shared_ptr<spdlog::logger> logger;
+std::shared_ptr<spdlog::sinks::ringbuffer_sink_mt> recent_lines;
 int log_descriptor = STDERR_FILENO;
 
 int open_for_appending(const std::string& file) {
@@ -147,8 +151,11 @@ bool open_log(const log_settings& settings) {
     log_descriptor = file;
     auto sink = std::make_shared<buffered_sink>(file);
     logger = std::make_shared<spdlog::logger>("resalehub", std::move(sink));
-    logger->set_pattern(R"({"time":"%Y-%m-%dT%H:%M:%S.%eZ","level":"%l",%v)",
-                        spdlog::pattern_time_type::utc);
+    const spdlog::pattern_formatter format{R"({"time":"%Y-%m-%dT%H:%M:%S.%eZ","level":"%l",%v)",
+                                           spdlog::pattern_time_type::utc};
+    logger->set_formatter(format.clone());
+    recent_lines = std::make_shared<spdlog::sinks::ringbuffer_sink_mt>(recent_lines_max);
+    recent_lines->set_formatter(format.clone());
     logger->set_level(spdlog::level::trace);
     logger->flush_on(spdlog::level::warn);
   } catch (const spdlog::spdlog_ex&) {
@@ -166,6 +173,13 @@ bool reopen_log(const std::string& file) {
   const bool is_replaced = ::dup3(fresh, log_descriptor, O_CLOEXEC) >= 0;
   ::close(fresh);
   return is_replaced;
+}
+
+std::string recent_log_lines() {
+  std::string lines;
+  if (recent_lines)
+    for (const auto& one : recent_lines->last_formatted()) lines += one;
+  return lines;
 }
 
 void close_log() {
@@ -196,6 +210,8 @@ void write(log_level level, std::string_view event, log_fields fields) {
   line.clear();
   append_line(line, event, fields);
   logger->log(to_spdlog_level(level), spdlog::string_view_t{line.data(), line.size()});
+  if (level > log_level::debug && event != "request" && event != "entity_responded")
+    recent_lines->log({"", to_spdlog_level(level), line});
 }
 
 }  // namespace logging

@@ -48,6 +48,10 @@ struct log_settings {
 /// keeps the old file, if the new one cannot be opened. Call it on the thread that has opened the
 /// log.
 [[nodiscard]] bool reopen_log(const std::string& file);
+/// Returns the last 1,000 lines of this process, without those of the level `debug` and those of
+/// requests. Any thread.
+std::string recent_log_lines();
+
 /// Writes the remaining lines and closes the log. Call it when no other thread logs any more.
 void close_log();
 
