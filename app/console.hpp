@@ -16,9 +16,10 @@ inline constexpr std::string_view paused_money_advice =
     "resalehub ctl restore --confirm";
 
 inline constexpr std::string_view copy_advice =
-    "This market is a copy: messages, calls of providers, deadlines and backups are paused. After "
-    "a rehearsal, delete it. If it replaces the original, compare it with the payment provider, "
-    "then run: resalehub ctl restore --confirm (which stops an original that still runs)";
+    "This market is a copy: messages, calls of providers, deadlines and backups are paused. Never "
+    "confirm a rehearsal, because that stops the original: just delete it. If it replaces the "
+    "original, compare it with the payment provider, "
+    "then run: resalehub ctl restore --confirm";
 
 /// Prints "resalehub: SENTENCE" to standard error. Returns `exit_code`, for use in a return
 /// statement.

@@ -215,6 +215,8 @@ void diagnose_backups(const options& set, const start_report& start, clock_port&
   const bool will_join = !start.identity && !set.join->empty();
   if (const auto foreign = check_same_market(manifest, start.market); foreign && !will_join)
     return out.require(false, subject, foreign->detail);
+  if (const auto newer = find_recent_rollback(location->catalog()))
+    out.require(false, subject, describe_rollback(*newer));
   const auto age = clock.now() - manifest.source.moment;
   const bool is_scheduled = has_backup_schedule(set);
   out.recommend(

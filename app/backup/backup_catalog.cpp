@@ -56,4 +56,21 @@ backup_catalog thin_manual_backups(const backup_catalog& catalog, std::size_t ke
   return thin_backups(catalog, false, keep, {});
 }
 
+std::string describe_rollback(instant newer_backup) {
+  return "The market has lost changes that a backup has, as after a rollback of its disks. To get "
+         "them back, in place of the changes since, restore with --at " +
+         to_rfc3339(newer_backup);
+}
+
+std::optional<instant> find_recent_rollback(const backup_catalog& catalog) {
+  const auto cluster_of = [](const backup_summary& one) {
+    return one.writer.substr(one.writer.rfind('@') + 1);
+  };
+  for (const auto& one : catalog)
+    if (one.older_than && cluster_of(one) == cluster_of(catalog.back()) &&
+        catalog.back().moment - one.moment < std::chrono::days{2})
+      return one.older_than;
+  return std::nullopt;
+}
+
 }  // namespace resalehub

@@ -16,8 +16,14 @@ struct backup_summary {
   /// Set for a scheduled backup: the time for which it was planned, or else its moment.
   std::optional<instant> due = {};
   std::string writer = {};  ///< the node, and the start of the id of its cluster
+  /// The moment of an earlier backup that has changes which this one lacks. No replica can notice
+  /// that the disks of all nodes were rolled back.
+  std::optional<instant> older_than = {};
 };
-RESALEHUB_DESCRIBE(backup_summary, moment, manifest, bytes, added_bytes, is_full, due, writer)
+RESALEHUB_DESCRIBE(backup_summary, moment, manifest, bytes, added_bytes, is_full, due, writer,
+                   older_than)
+/// Returns a sentence for the operator about `older_than`.
+std::string describe_rollback(instant newer_backup);
 
 using backup_catalog = std::vector<backup_summary>;  ///< oldest first
 
@@ -40,6 +46,9 @@ RESALEHUB_DESCRIBE(backup_manifest, source, chunks, erasures, pending_erasures, 
 /// Returns the newest backup that is not after `at`, or null. A scheduled backup counts for the
 /// time for which it was planned.
 const backup_summary* find_backup_at(const backup_catalog& catalog, std::optional<instant> at);
+
+/// Returns `older_than` of a backup that the newest cluster has written in its last two days.
+std::optional<instant> find_recent_rollback(const backup_catalog& catalog);
 
 struct thinning_rule {
   std::size_t newest;

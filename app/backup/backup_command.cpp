@@ -54,6 +54,7 @@ class backup_command {
 result<std::string> backup_command::run() {
   if (wanted_.chosen == backup_subcommand::create) {
     TRY(made, create());
+    if (made.older_than) print_error(describe_rollback(*made.older_than));
     return describe_backups({made});
   }
   if (wanted_.chosen == backup_subcommand::rehearse)
@@ -66,6 +67,8 @@ result<std::string> backup_command::run() {
     if (wanted_.chosen == backup_subcommand::verify) return problem{missing->code, text};
     print_error(text);
   }
+  if (const auto newer = find_recent_rollback(location.catalog()))
+    print_error(describe_rollback(*newer));
   if (wanted_.chosen == backup_subcommand::list)
     return describe_backups(location.catalog(), wanted_.is_long);
 

@@ -38,7 +38,14 @@ bool backup_schedule::pause(milliseconds time) const {
 
 void backup_schedule::run(node& running, const std::string& admin_address) {
   const auto interval = options_.backup_interval_ms->count();
-  for (;;) {
+  const auto is_unconfirmed = [&] { return running.admin().local_view()->is_money_paused(); };
+  for (bool was_unconfirmed = is_unconfirmed();;) {
+    // A confirmation takes over the location at once, and not while the original writes to it.
+    if (was_unconfirmed && !is_unconfirmed()) {
+      was_unconfirmed = false;
+      const auto now = running.clock().now();
+      if (may_back_up(running, now)) back_up(running, admin_address, now);
+    }
     const auto earliest = running.clock().now() + backup_head_start;
     const instant due{(earliest.unix_ms / interval + 1) * interval};
     const auto wait = due - earliest;
@@ -77,6 +84,11 @@ void backup_schedule::back_up(node& running, const std::string& admin_address, i
                               .on_retry = [](const std::string& why) {
                                 log_event(log_level::info, "backup_restarted", {{"why", why}});
                               }});
+  if (made && made->older_than) {
+    rolled_back_.store(1);
+    log_event(log_level::error, "data_older_than_backup",
+              {{"detail", describe_rollback(*made->older_than)}});
+  }
   if (made) {
     log_event(made->is_full ? log_level::info : log_level::debug, "backup_taken",
               {{"moment", to_rfc3339(made->moment)},

@@ -43,6 +43,8 @@ class backup_schedule {
                            }};
   counter failures_{metrics_, "resalehub_backup_failures_total",
                     "Scheduled backups that have failed."};
+  gauge rolled_back_{metrics_, "resalehub_data_older_than_backup",
+                     "1 if a backup of this process has lacked changes of an earlier one."};
   std::promise<void> stop_;
   std::future<void> stopped_ = stop_.get_future();
   std::thread thread_;

@@ -5,6 +5,7 @@
 #include "actors/accounts/deletion.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/runtime/host/slot_ownership.hpp"
+#include "app/backup/rehearsal.hpp"
 #include "app/console.hpp"
 #include "cluster/placement/controller.hpp"
 #include "storage/big_endian.hpp"
@@ -63,8 +64,9 @@ class row_chunker final : public write_visitor {
 /// Returns true if log indexes in `previous` still name the same entries. That is certain only if a
 /// node has run ever since: a data folder may have been replaced by an older copy of itself.
 bool is_continued_by(const backup_manifest& previous, const started_backup& now) {
-  return !previous.source.log_indexes.empty() && previous.source.cluster == now.cluster &&
-         now.running_since <= previous.source.moment && previous.source.moment <= now.moment;
+  return !previous.source.log_indexes.empty() && !now.log_indexes.empty() &&
+         previous.source.cluster == now.cluster && now.running_since <= previous.source.moment &&
+         previous.source.moment <= now.moment;
 }
 
 class backup_writer {
@@ -80,6 +82,7 @@ class backup_writer {
  private:
   std::optional<problem> check_previous() const;
   void choose_parent();
+  std::optional<instant> find_newer_backup() const;
   std::uint64_t earlier_index_of(keys::partition_number partition) const;
   result<done> copy_partitions();
   result<done> load_reusable_chunks();
@@ -99,6 +102,7 @@ result<backup_summary> backup_writer::run() {
   TRY(previous, location_.load_newest_intact());
   previous_ = std::move(previous);
   TRY_VOID(check_previous());
+  manifest_.summary.older_than = find_newer_backup();
 
   const auto moment = manifest_.source.moment;
   manifest_.base_moment = manifest_.summary.moment = moment;
@@ -128,6 +132,21 @@ std::optional<problem> backup_writer::check_previous() const {
         code::forbidden,
         "The cluster from which this one was restored has written to the backup location since. If "
         "this one replaces it, run `resalehub ctl restore --confirm`."};
+  return std::nullopt;
+}
+
+std::optional<instant> backup_writer::find_newer_backup() const {
+  const auto& now = manifest_.source;
+  if (!previous_ || is_continued_by(previous_->manifest, now)) return std::nullopt;
+  const auto& catalog = location_.catalog();
+  for (auto one = catalog.rbegin(); one != catalog.rend(); ++one) {
+    const auto earlier = location_.load_manifest(one->manifest);
+    if (!earlier || earlier->source.cluster != now.cluster) break;
+    const auto& indexes = earlier->source.log_indexes;
+    for (std::size_t p = 0; p < std::min(indexes.size(), now.log_indexes.size()); ++p)
+      if (now.log_indexes[p] < indexes[p]) return one->moment;
+    if (!indexes.empty()) break;  // a backup of stopped nodes has none
+  }
   return std::nullopt;
 }
 
@@ -184,7 +203,9 @@ result<done> backup_writer::copy_partitions() {
 
 result<done> backup_writer::load_reusable_chunks() {
   reusable_.emplace();
-  if (!previous_) return done{};
+  // A rehearsal may have failed because of a damaged chunk.
+  const auto rehearsed = read_rehearsal(store_);
+  if (!previous_ || (rehearsed && rehearsed->outcome == rehearsal_outcome::failed)) return done{};
   const auto& previous = previous_->manifest;
   const auto base = previous.parent.empty() ? previous : location_.load_manifest(previous.base);
   if (base) reusable_->insert(base->chunks.begin(), base->chunks.end());

@@ -181,6 +181,8 @@ class real_node final : public node {
   std::unique_ptr<node_purge> purge_;
   std::optional<file_check> file_check_;
   steady_instant rebuild_at_{};
+  gauge rebuilt_{disk_metrics_, "resalehub_node_rebuilt",
+                 "1 if this process has given up damaged data at its start."};
   computed_gauge outdated_files_gauge_{
       disk_metrics_, "resalehub_disk_files_to_reencrypt",
       "Files that remain to be rewritten after a change of storage.encryption_secret.",
@@ -303,6 +305,7 @@ result<done> real_node::rebuild_if_damaged() {
   if (is_stopped || read_mark(options_.directory, barred_mark)) return joined;
   log_event(log_level::warning, joined ? "rebuild_started" : "rebuild_postponed",
             {{"why", *damage}});
+  rebuilt_.store(joined ? 1 : 0);
   if (!joined)
     rebuild_at_ =
         deadline + rebuild_pause + milliseconds{ports_.entropy->next() % rebuild_pause.count()};

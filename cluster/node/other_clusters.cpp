@@ -84,7 +84,9 @@ std::string describe_replacement(const std::string& evidence) {
   return "A newer cluster of this market " + evidence +
          ", after a restore, a recovery or go-live. So this node must not serve its data. Move its "
          "data folder aside, and start it with an empty one and a node of the new cluster in the "
-         "option join.";
+         "option join. But if that cluster is a rehearsal that was confirmed by mistake, delete "
+         "it, give this cluster a new backup.location, and delete the file `barred` in each data "
+         "folder.";
 }
 
 }  // namespace resalehub

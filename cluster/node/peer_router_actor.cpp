@@ -336,7 +336,9 @@ void peer_router_actor::update_roster(roster newer) {
     log_event(log_level::warning, "outage_recorded",
               {{"from", to_rfc3339(newer.outages.back().from)},
                {"until", to_rfc3339(newer.outages.back().until)},
-               {"detail", "The deadlines that count against a person are extended by this time."}});
+               {"detail",
+                "The deadlines that count against a person are extended by this time. If the "
+                "market was not out, correct the clock."}});
   roster_ = std::move(newer);
   node_.cluster_format = roster_.format;
   node_.ports.save_roster(roster_);
