@@ -59,6 +59,8 @@ SPECIAL_SIMULATIONS = [
     ("evidence", 10, "--workloads evidence"),
     ("imports", 6, "--splits --workloads imports"),
     ("stragglers", 4, "--workloads stragglers"),
+    ("bad disks", 10, "--workloads bad_disk,registers,carts"),  # the full check has 2,000 seeds
+    ("outages", 10, "--workloads outages"),
 ]
 # Variants of base/bugs.inc that fail within a few seeds.
 # docs/internals/simulation.md has all of them.
@@ -73,6 +75,7 @@ BROKEN_VARIANTS = {
     "deals": ["label_bought_twice", "bundle_partly_reserved"],
     "tricks": ["labels_on_credit", "return_labels_on_credit"],
     "operations": ["clock_unguarded", "backup_misses_erasures"],
+    "disks": ["lost_entries_ignored", "table_damage_ignored", "checksums_ignored"],
     "splits": ["move_misses_writes", "feed_barrier_ignored", "moved_slots_counted_again"],
 }
 BROKEN_SEEDS_MAX = 100

@@ -49,6 +49,7 @@ target_link_libraries(simulation_toy PRIVATE resalehub_simulation_main)
 # A whole cluster in one thread, with its workloads.
 add_library(resalehub_simulated_cluster STATIC
   cluster_scenario.cpp
+  disk_faults.cpp
   log_checker.cpp
   process.cpp
   simulated_cluster.cpp
@@ -80,6 +81,8 @@ add_library(resalehub_simulated_cluster STATIC
   workloads/office/notice_workload.cpp
   workloads/office/seller_report_workload.cpp
   workloads/office/totals_workload.cpp
+  workloads/operations/bad_disk_workload.cpp
+  workloads/operations/outage_workload.cpp
   workloads/outbox_workload.cpp
   workloads/picture_workload.cpp
   workloads/purchase_workload.cpp

@@ -113,7 +113,17 @@ run_result run(run_options options, schedule faults, trace& log) {
     options.limits = size_limits::small;
     faults.clear();
   }
+  const bool has_bad_disk = std::ranges::count(options.workloads, "bad_disk") > 0;
+  const bool has_outage = std::ranges::count(options.workloads, "outages") > 0;
+  if (has_bad_disk) options.machines = std::max(options.machines, 3u);
+  std::erase_if(faults, [&](const fault& one) {
+    const bool loses_disk = one.kind == fault_kind::replace || one.kind == fault_kind::flipped_bit;
+    return ((has_bad_disk || has_outage) && loses_disk) ||
+           (has_outage && class_of(one.kind) == fault_class::clocks);
+  });
   simulated_cluster cluster(options, log, kinds);
+  if (has_bad_disk) cluster.options_of_nodes().check_interval = milliseconds{3000};
+  if (has_outage) cluster.options_of_nodes().clocks.outage = std::chrono::hours{1};
   if (std::ranges::count(options.workloads, "old_totals") > 0) {
     cluster.options_of_nodes().format_delay = milliseconds{500};
     for (machine_number number = 1; number <= cluster.machines(); ++number) {

@@ -14,7 +14,7 @@ struct kind_row {
 };
 
 // In the order of the enum.
-constexpr std::array<kind_row, fault_kinds> kinds{{
+constexpr std::array<kind_row, fault_kinds + 2> kinds{{
     {"slow_link", fault_class::links_slow},
     {"delay_spike", fault_class::links_slow},
     {"one_way_block", fault_class::links_cut},
@@ -41,6 +41,8 @@ constexpr std::array<kind_row, fault_kinds> kinds{{
     {"actor_kill", fault_class::actors},
     {"actor_throw", fault_class::actors},
     {"actor_stall", fault_class::actors},
+    {"rolled_back_disk", fault_class::disks_rotten},
+    {"damaged_table", fault_class::disks_rotten},
 }};
 
 constexpr std::array<std::string_view, fault_classes> classes{

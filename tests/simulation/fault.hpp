@@ -48,7 +48,11 @@ enum class fault_kind : std::uint8_t {
   actor_kill,   ///< an actor is killed [one of them]
   actor_throw,  ///< an actor's handler throws [one of them]
   actor_stall,  ///< an actor handles no messages until the end [one of them]
+  // No seed draws these faults of disks; the workload "bad_disk" schedules them.
+  rolled_back_disk,  ///< at the end the process dies, and gets the disk of the fault's start back
+  damaged_table,     ///< 16 bytes of a table file change [one of them]
 };
+/// The number of kinds that seeds draw.
 inline constexpr std::size_t fault_kinds = 26;
 
 /// Groups of fault kinds. Each seed switches each group on or off.

@@ -22,6 +22,8 @@ fault_range range_of(fault_kind kind) {
     case fault_kind::delay_spike: return {200, 15'000, 5'000, 5'000'000};
     case fault_kind::one_way_block: return {200, 15'000};
     case fault_kind::partition: return {200, 20'000};
+    case fault_kind::rolled_back_disk:
+    case fault_kind::damaged_table:
     case fault_kind::reset: return {};
     case fault_kind::message_loss: return {1'000, 15'000, 1'000, 100'000};
     case fault_kind::silent_loss: return {1'000, 15'000, 1'000, 30'000};
@@ -144,6 +146,8 @@ std::int64_t down_until_ms(const fault& one) {
     case fault_kind::full_disk: return one.end_ms() + restart_ms;
     case fault_kind::write_failure:
     case fault_kind::sync_failure: return one.at_ms + restart_ms;  // the node exits by itself
+    case fault_kind::rolled_back_disk:
+    case fault_kind::damaged_table:
     case fault_kind::flipped_bit:
     case fault_kind::replace: return one.end_ms() + refill_ms;
     case fault_kind::crash_all:  // a majority is down, but no synced data is lost

@@ -112,6 +112,13 @@ process::process(const process_environment& environment, const process_machine& 
                                : std::make_unique<node_actors>(options, ports_for(environment));
   links_->start(*actors_);
   actors_->start();
+  file_check_.emplace(actors_->shared_context());
+}
+
+void process::tick() {
+  actors_->tick();
+  file_check_->step();
+  if (actors_->shared_context().is_due_for_rebuild()) fail_with("it restarts to be rebuilt");
 }
 
 void process::open_stores(const process_environment& environment) {
@@ -200,6 +207,14 @@ node_actors_ports process::ports_for(const process_environment& environment) {
   ports.save_roster = [this](const roster& known) { persisted_.known = known; };
   ports.directory_format = [this] { return persisted_.directory_format; };
   ports.mark_directory = [this] { persisted_.directory_format = data_format; };
+  ports.stored_clock = persisted_.clock;
+  // Most workloads move all clocks, which must not look like an outage or a step back.
+  if (environment.options.clocks.outage.count() > 0)
+    ports.save_clock = [this](const clock_record& record) { persisted_.clock = record; };
+  ports.on_damaged = [this](const std::string&) { persisted_.is_damaged = true; };
+  ports.on_barred = [this](const std::string& sentence) {
+    fail_with(persisted_.barred = sentence);
+  };
   ports.on_fatal_error = [this](const std::string& sentence) { fail_with(sentence); };
   return ports;
 }

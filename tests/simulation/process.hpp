@@ -10,6 +10,7 @@
 #include <string>
 
 #include "actors/market/settings_copy.hpp"
+#include "cluster/node/file_check.hpp"
 #include "cluster/node/node_actors.hpp"
 #include "tests/simulation/log_checker.hpp"
 #include "tests/simulation/node_clock.hpp"
@@ -33,6 +34,10 @@ struct persisted_node {
   std::uint32_t program_format = data_format;  ///< the newest that the installed version reads
   std::uint32_t directory_format = data_format;
   controller::node_profile profile = {};
+  std::optional<clock_record> clock = {};
+  bool is_damaged = false;
+  bool is_rebuild = false;  ///< it joins in place of a damaged node
+  std::string barred = {};  ///< why it must not run any more
 };
 
 class process;
@@ -80,7 +85,7 @@ class process {
   bool has_work() const { return !scheduler().jobs.empty(); }
   /// Lets an actor, chosen at random, handle one message.
   void step(random_stream& random);
-  void tick() { actors_->tick(); }
+  void tick();
   /// Production has threads for the log writer, the applier and the reader. Here the caller runs
   /// their work.
   bool log_pending() const { return !writer_->idle(); }
@@ -93,6 +98,7 @@ class process {
 
   node_actors& actors() { return *actors_; }
   state_store& state() { return *state_; }
+  log_store& log() { return *log_; }
   /// Needs `has_settings`. Nothing follows the `market` entity: a workload installs the revisions.
   market::settings_copy& settings() { return *settings_; }
   /// Calls a function that uses the stores. Returns false if the disk failed; then the process must
@@ -137,6 +143,7 @@ class process {
   std::unique_ptr<external_port> carrier_;
   std::unique_ptr<external_port> pictures_;
   std::unique_ptr<node_actors> actors_;
+  std::optional<file_check> file_check_;
 };
 
 }  // namespace resalehub::simulation

@@ -281,6 +281,11 @@ void simulated_cluster::start(simulated_machine& of) {
   // A flipped bit in the last record of a log looks like a write that was cut off by a crash, so
   // the node would start without it. Give it a new disk instead.
   if (of.has_flipped_bit && options_.machines > 1) replace(of);
+  if (of.persisted.is_damaged) {
+    ++counts_["nodes rebuilt"];
+    replace(of);
+    of.persisted.is_rebuild = true;
+  }
   if (options_.has_regions()) of.persisted.region = region_of(of.number);
   if (of.persisted.node == 0 && !of.persisted.founder) return join(of);
   start_node(of);
@@ -321,6 +326,7 @@ void simulated_cluster::join(simulated_machine& of) {
     who.region = of.persisted.region;
     who.profile = of.persisted.profile;
     who.format = of.persisted.program_format;
+    who.is_rebuild = of.persisted.is_rebuild;
     auto on_response = [this, &of, generation, replaces](std::string text) {
       const auto response = decode_join_response(text);
       if (of.generation != generation || !of.joining || !response) return;
@@ -377,7 +383,7 @@ void simulated_cluster::replace(simulated_machine& of) {
   of.disk = crash_test_env::make(crash_test_env::background::driven);
   log_checker_.replaced(of.number);
   ++of.disks;
-  of.has_flipped_bit = false;
+  of.has_flipped_bit = of.has_damaged_table = false;
   auto name = of.persisted.name;
   of.persisted = {};
   of.persisted.name = std::move(name);
@@ -390,6 +396,9 @@ void simulated_cluster::restart_if_failed(simulated_machine& of) {
   if (!of.running || of.running->failure().empty()) return;
   note(of.number, "failed", 0, of.running->failure());
   ++counts_["nodes failed"];
+  if (!of.persisted.barred.empty()) report_violation("R4", of.persisted.barred);
+  if (of.has_damaged_table && describes_damage(of.running->failure()))
+    of.persisted.is_damaged = true;
   const bool has_flipped_bit = of.has_flipped_bit;
   crash(of);
   if (has_flipped_bit && options_.machines > 1) replace(of);
@@ -613,6 +622,10 @@ bool simulated_cluster::apply_to_disk(const fault& one, simulated_machine& of) {
       of.disk->set_capacity(0);
       if (of.running) of.running->actors().set_disk_space_level(disk_space_level::enough);
     });
+  } else if (one.kind == fault_kind::rolled_back_disk) {
+    schedule_rollback(of, duration);
+  } else if (one.kind == fault_kind::damaged_table) {
+    damage_table(of, static_cast<std::uint64_t>(one.strength));
   } else if (one.kind == fault_kind::flipped_bit) {
     if (can_lose(of))
       of.has_flipped_bit = !of.disk->flip_bit(static_cast<std::uint64_t>(one.strength)).empty();

@@ -44,6 +44,7 @@ struct simulated_machine {
   std::uint64_t rounds = 0;
   bool read_planned = false;  ///< an event will run a read
   bool has_flipped_bit = false;
+  bool has_damaged_table = false;
   std::uint64_t disks = 1;  ///< counts the disks so far
 };
 
@@ -112,6 +113,7 @@ class simulated_cluster {
 
   /// Reads the state store of a node. Returns false if no node runs there or its disk failed.
   bool read_state(simulated_machine& of, const std::function<void(const state_store&)>& read);
+  std::optional<stored_membership> members_of(keys::partition_number partition);
   void crash(simulated_machine& of);
   void start(simulated_machine& of);
   /// Replaces the disk by an empty one, even if that loses the last copy of some data. The node
@@ -140,7 +142,11 @@ class simulated_cluster {
   void apply_to_process(const fault& one, simulated_machine& of);
   void pause(simulated_machine& of, virtual_ns duration);
   bool can_lose(const simulated_machine& of);
-  std::optional<stored_membership> members_of(keys::partition_number partition);
+  // In disk_faults.cpp.
+  void schedule_rollback(simulated_machine& of, virtual_ns delay);
+  void start_when_overtaken(simulated_machine& of,
+                            std::shared_ptr<const std::vector<stored_log>> lost);
+  void damage_table(simulated_machine& of, std::uint64_t choice);
 
   void note(machine_number machine, std::string_view what, std::uint64_t first = 0,
             std::string text = {});

@@ -81,6 +81,10 @@ class disk_in_memory final : public crash_test_env {
     return disk_.flip_bit(seed);
   }
 
+  void flip_bytes(const std::string& path, std::uint64_t offset, std::uint64_t count) override {
+    std::lock_guard lock(disk_.mutex);
+    for (auto at = offset; at < offset + count; ++at) find_file(disk_, path)->flip(8 * at + at % 8);
+  }
   std::uint64_t bytes_used() const override {
     std::lock_guard lock(disk_.mutex);
     return disk_.bytes_used();

@@ -64,6 +64,8 @@ class crash_test_env {
   /// Changes one bit of a table or write-ahead file, in a synced sector that was not read yet.
   /// Returns the path of the file, or an empty string if there is no such sector.
   virtual std::string flip_bit(std::uint64_t seed) = 0;
+  /// Changes one bit in each of `count` bytes of a file.
+  virtual void flip_bytes(const std::string& path, std::uint64_t offset, std::uint64_t count) = 0;
 
   virtual std::uint64_t bytes_used() const = 0;
   virtual std::uint64_t hash() const = 0;            ///< of the paths and contents of all files

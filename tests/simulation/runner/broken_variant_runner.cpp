@@ -92,6 +92,9 @@ std::vector<std::string> workloads_for(bug which) {
     case moved_slots_counted_again: return {"totals", "splits"};
     case stale_append_counted:
     case tickets_reused: return {"stragglers"};
+    case lost_entries_ignored:
+    case table_damage_ignored:
+    case checksums_ignored: return {"bad_disk", "registers"};
     case clock_unguarded: return {"deadlines"};
     case backup_misses_erasures: return {"backups", "timers"};
     case list_misses_waiting_rows:

@@ -43,6 +43,31 @@ TEST_CASE("a dead leader is replaced within two election timeouts") {
   CHECK(times.back() <= 3 * election);  // votes can split if only one follower sees the close
 }
 
+TEST_CASE("a leader that cannot commit is not ready") {
+  test_cluster bank({.seed = 1});
+  bank.register_kind(kind());
+  REQUIRE(bank.execute(anna, command{deposit{1}}));
+  auto& cluster = bank.cluster();
+  cluster.run_for(5 * second_ns);
+  const auto leader = bank.leader_of(anna);
+  auto& node = cluster.at(leader).running->actors();
+  REQUIRE(node.ready());
+  cluster.schedule_faults({{.kind = fault_kind::stalled_disk,
+                            .machines = machine_set::first(3) - machine_set{leader},
+                            .duration_ms = 8000}});
+  cluster.send(leader,
+               {.to = anna,
+                .by = anna,
+                .body = packed(command{deposit{1}}),
+                .deadline = cluster.steady_at(leader) + milliseconds{9000}},
+               [](const client_response&) {});
+  cluster.run_for(5 * second_ns);
+  CHECK_FALSE(node.ready());
+  CHECK(node.describe_outage().find("ctl replicas") != std::string::npos);
+  cluster.run_for(5 * second_ns);
+  CHECK(node.ready());
+}
+
 /// With small limits, the seed is the number of steps that fit into one log entry.
 TEST_CASE("a chain takes effect once, at whichever step and commit its leader crashes") {
   const std::uint64_t steps_max = GENERATE(range(0u, 7u));

@@ -48,6 +48,8 @@ std::unique_ptr<workload> make_sign_in_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_question_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_resizing_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_straggler_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_bad_disk_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_outage_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_wish_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_takeover_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_totals_workload(simulated_cluster& cluster);
@@ -58,7 +60,7 @@ struct workload_row {
   std::unique_ptr<workload> (*make)(simulated_cluster& cluster);
 };
 /// No seed draws the first rows: `--splits` and `--resizing` add some, `--workloads` the others.
-inline constexpr std::size_t undrawn_workloads = 17;
+inline constexpr std::size_t undrawn_workloads = 19;
 inline constexpr std::array workload_rows{
     workload_row{"splits", make_split_workload},
     workload_row{"resizing", make_resizing_workload},
@@ -72,6 +74,8 @@ inline constexpr std::array workload_rows{
     workload_row{"evidence", make_evidence_workload},
     workload_row{"notices", make_notice_workload},
     workload_row{"stragglers", make_straggler_workload},
+    workload_row{"bad_disk", make_bad_disk_workload},
+    workload_row{"outages", make_outage_workload},
     workload_row{"totals", make_totals_workload},
     workload_row{"old_totals", make_totals_workload},
     workload_row{"seller_report", make_seller_report_workload},
