@@ -181,6 +181,16 @@ def no_code_sleeps(tree):
                       "{0}: wait for a condition instead")
 
 
+def every_outside_call_passes_the_guard_of_copies(tree):
+    allowed = r"gateway/providers/curl_exchange\.cpp|cluster/network/|" + OUTSIDE
+    yield from search(tree, lambda path: not re.match(allowed, path),
+                      r"\b(CURLOPT_(URL|CURLU)|async_connect)\b|(?<!\w)::(connect|sendto)\(",
+                      "{0}: use set_curl_target, which stops the calls of a restored copy")
+    may_exempt = r"gateway/(providers/(curl_exchange|s3_bucket)|server/client_request)\.|" + OUTSIDE
+    yield from search(tree, lambda path: not re.match(may_exempt, path), r"\bis_allowed_in_copy\b",
+                      "{0}: a copy may only read the bucket")
+
+
 def locks_stay_in_allowed_files(tree):
     pattern = r"\bstd::(\w*mutex|lock_guard|unique_lock|scoped_lock|condition_variable\w*)\b"
     yield from search(tree, lambda path: not re.match(f"{MAY_LOCK}|{OUTSIDE}", path), pattern,
@@ -278,6 +288,7 @@ RULES = [
     rules_of_entities_use_no_library,
     time_and_random_numbers_come_through_ports,
     no_code_sleeps,
+    every_outside_call_passes_the_guard_of_copies,
     locks_stay_in_allowed_files,
     rules_use_no_floats_or_unordered_containers,
     no_condition_is_inside_an_await,

@@ -55,6 +55,11 @@ EXAMPLES = {
         [{"cluster/node/node.cpp": "std::this_thread::sleep_for(1s);\n"},
          {"tests/base/id_test.cpp": "::usleep(10);\n"}],
         [{"actors/runtime/host/entity_host.cpp": "// sleep_for\n"}]),
+    tidy.every_outside_call_passes_the_guard_of_copies: (
+        [{"gateway/providers/fax.cpp": "curl_easy_setopt(curl, CURLOPT_URL, url);\n"},
+         {"gateway/providers/fax.cpp": "client.send({.is_allowed_in_copy = true});\n"},
+         {"app/fax.cpp": "::connect(socket, address, size);\n"}],
+        [{"gateway/providers/fax.cpp": "set_curl_target(curl, url, timeout, {});\n"}]),
     tidy.locks_stay_in_allowed_files: (
         [{"gateway/routing/live_channels.hpp": "std::shared_mutex lock;\n"}],
         [{"storage/work_queue.hpp": "std::mutex lock;\n"}, {"base/log.cpp": "std::mutex lock;\n"}]),

@@ -61,8 +61,58 @@ groups:
         for: 30m
         labels: { severity: warning }
         annotations:
-          summary: Refunds and payouts wait since a restore.
-          action: Compare the market with the payment provider, then run `ctl restore --confirm`.
+          summary: A restored market is not confirmed. Money, messages and deadlines wait.
+          action: >-
+            If it replaces the original, compare it with the payment provider, then run `ctl
+            restore --confirm`.
+      - alert: RehearsalFailed
+        expr: max(resalehub_backup_rehearsal_failed) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: The newest backup could not be restored and verified.
+          action: "`resalehub doctor` has the reason. Remove it, then run `backup rehearse`."
+      - alert: RehearsalSkipped
+        expr: max(resalehub_backup_rehearsal_skipped) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: The disk is too small to rehearse a restore.
+          action: Add space, or run `resalehub backup rehearse` daily on another machine.
+      - alert: DataDamaged
+        expr: resalehub_data_damaged > 0
+        labels: { severity: critical }
+        annotations:
+          summary: The node has damaged data, and cannot rebuild it now.
+          action: The log line `data_damaged` and `resalehub doctor` name the next step.
+      - alert: NodeRebuilt
+        expr: resalehub_node_rebuilt > 0
+        labels: { severity: warning }
+        annotations:
+          summary: The node has replaced damaged data by that of the others.
+          action: Check its disk and memory. The alert ends with its next restart.
+      - alert: ReplicasDiffer
+        expr: increase(resalehub_replica_differences_total[1h]) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: Replicas of a partition have different rows.
+          action: A node in the minority rebuilds itself. Run `resalehub verify` afterwards.
+      - alert: EntriesLost
+        expr: resalehub_entry_losses_total > 0
+        labels: { severity: warning }
+        annotations:
+          summary: The disk of the node has lost synced writes, or was rolled back.
+          action: The leader has sent them again. Find the cause; a restart ends the alert.
+      - alert: DataOlderThanBackup
+        expr: resalehub_data_older_than_backup > 0
+        labels: { severity: critical }
+        annotations:
+          summary: The market lacks changes that a backup has. Its disks were probably rolled back.
+          action: Restore the backup that `resalehub doctor` names.
+      - alert: DeadlinesExtended
+        expr: time() - max(resalehub_outage_end_timestamp_seconds) < 3600
+        labels: { severity: warning }
+        annotations:
+          summary: The market was out, so deadlines of people were extended.
+          action: If it was not out, correct the clock at once. The log has `outage_recorded`.
       - alert: BooksDiffer
         expr: max(resalehub_books_differences) > 0
         labels: { severity: critical }

@@ -7,6 +7,7 @@ resalehub_test(cluster
   raft/raft_invalid_messages_test.cpp
   raft/raft_membership_test.cpp
   raft/raft_random_faults_test.cpp
+  raft/raft_rollback_test.cpp
   raft/raft_snapshot_test.cpp
   raft/raft_trio_test.cpp
   raft/replica_test.cpp

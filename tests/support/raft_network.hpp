@@ -24,6 +24,7 @@ struct raft_network {
   std::function<int(const raft_message&)> copies = [](const raft_message&) { return 1; };
   std::string transcript;  ///< the bytes of all messages sent, to compare two runs
   int delivered = 0;
+  std::set<std::pair<member_number, raft_finding>> findings;  ///< with the member that made each
   std::function<void(int)> after_delivery = [](int) {};
 
   member& add(member_number number, const membership& of = {}) {
@@ -53,7 +54,7 @@ struct raft_network {
       const auto message = std::move(wire.front());
       wire.pop_front();
       if (!members.contains(message.to)) continue;
-      members.at(message.to).group->step(message.bytes);
+      findings.emplace(message.to, members.at(message.to).group->step(message.bytes));
       collect_messages(message.to);
       after_delivery(++delivered);
     }

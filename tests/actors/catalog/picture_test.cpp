@@ -135,7 +135,8 @@ TEST_CASE("golden bytes of picture events decode", "[picture]") {
   check_golden<event>("picture",
                       {announced{announcement().source, announcement().terms, 1, noon},
                        storing_began{two_chunks}, chunk_stored{}, completed{}, upload_ended{},
-                       use_counted{1, noon}, count_hidden_use{1}, judged{}, deleted{}, adopted{}});
+                       use_counted{1, noon}, count_hidden_use{1}, judged{}, deleted{}, adopted{},
+                       storing_began{two_chunks, noon}, files_kept{}, files_released{1}});
 }
 
 }  // namespace resalehub::picture

@@ -39,6 +39,29 @@ class guarded_node final : private clock_port {
 
 }  // namespace
 
+TEST_CASE("a clock that starts behind the stored time holds until it is corrected") {
+  guarded_node node{1, -a_month};
+  const auto stored = node.true_time() - 10min;
+  CHECK(node.guard.resume({stored}) == 0ms);
+  CHECK(node.guard.now() == stored);
+  CHECK(node.guard.earliest() == node.true_time() - a_month);
+  node.offset = 0ms;
+  node.run_for(1s);
+  CHECK(node.guard.earliest() == node.true_time());
+}
+
+TEST_CASE("a hold continues after a crash, unless the clock was corrected meanwhile") {
+  const auto jump = GENERATE(values({a_month, -a_month}));
+  guarded_node crashed{1};
+  crashed.offset = jump;
+  crashed.run_for(0s);
+  const auto offset = GENERATE_COPY(values({jump, 0ms}));
+  guarded_node node{1, offset};
+  node.run_for(5min);
+  CHECK(node.guard.resume(crashed.guard.make_record()) == 5min);
+  CHECK(node.guard.now() - node.guard.earliest() == std::chrono::abs(offset));
+}
+
 TEST_CASE("a jump of one clock in a cluster has no effect, even before the next update") {
   const auto jump = GENERATE(values({a_month, -a_month, milliseconds{31s}}));
   guarded_node node{3};

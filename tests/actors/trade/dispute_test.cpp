@@ -195,7 +195,8 @@ TEST_CASE("golden bytes of dispute events decode", "[dispute]") {
        statement_added{role::buyer, nth_request(1)}, proposed{{1, role::seller, part, noon}},
        decided{{part, basis::decision, "Scratched", noon}, {role::buyer}},
        appeal_waived{role::buyer}, became_final{}, order_reported{{1, true, false}},
-       photos_added{{{nth<picture_id>(1), role::buyer, true}}}, question_asked{addressee::seller}});
+       photos_added{{{nth<picture_id>(1), role::buyer, true}}}, question_asked{addressee::seller},
+       outages_counted{std::chrono::hours{2}, noon}});
 }
 
 }  // namespace resalehub::dispute

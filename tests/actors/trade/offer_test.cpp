@@ -225,10 +225,11 @@ TEST_CASE("an offer takes every transition and no other", "[offer]") {
 TEST_CASE("golden bytes of offer events decode", "[offer]") {
   const proposal first{role::buyer, cents(800), noon};
   check_golden<event>(
-      "offer", {made{{self, bob, bike, 1, {48h, 24h}, market::bike_fees}, first}, countered{first},
-                accepting_started{nth_request(1)}, accepted{noon}, returned_to_seller{},
-                returned_to_buyer{}, checkout_attached{purchase, 1}, checkout_detached{},
-                ended{phase::rejected, role::seller}, item_held{1}});
+      "offer",
+      {made{{self, bob, bike, 1, {48h, 24h}, market::bike_fees}, first}, countered{first},
+       accepting_started{nth_request(1)}, accepted{noon}, returned_to_seller{}, returned_to_buyer{},
+       checkout_attached{purchase, 1}, checkout_detached{}, ended{phase::rejected, role::seller},
+       item_held{1}, outages_counted{std::chrono::hours{2}, noon}});
 }
 
 }  // namespace resalehub::offer

@@ -851,6 +851,7 @@ TEST_CASE("golden bytes of order events decode", "[order]") {
        advanced{"ship", phase::shipped, entry},
        fully_refunded{noon},
        reminded{entry},
+       outages_counted{std::chrono::hours{2}, noon},
        shipment_recorded{box},
        wrong_code_entered{"000000"},
        return_changed{{{{1, 2}}, "Too small", "Used", box}},

@@ -92,6 +92,21 @@ TEST_CASE("only a restored cluster has a restore to confirm") {
       .then(restore_recorded{confirmed});
 }
 
+TEST_CASE("a damaged node is replaced only while two other replicas exist") {
+  const auto with_voters = [](const std::vector<node_number>& nodes, const event& last) {
+    return with({founded{1}, one_joined(1, "ann", "k1"), one_joined(2, "bob", "k2"),
+                 one_joined(3, "cid", "k3"), members_recorded{{members_on(0, nodes, 5)}}, last});
+  };
+  auto rebuild = replacing(2, "bob", "k4");
+  rebuild.is_rebuild = true;
+  with_voters({1, 2, 3}, drain_begun{3})
+      .when(system, rebuild)
+      .then(removed{2}, one_joined(4, "bob", "k4"));
+  with_voters({1, 2}, drain_begun{3}).when(system, rebuild).refused(code::shard_unavailable);
+  with_voters({1, 2, 3}, removed{3}).when(system, rebuild).refused(code::shard_unavailable);
+  with_voters({1, 2, 3}, drain_begun{2}).when(system, rebuild).refused(code::invalid_transition);
+}
+
 TEST_CASE("users cannot send requests to the controller") {
   const entity_id user{kind_prefix{"usr"}, 1, ulid{1}};
   trio().when(user, drain{1}).refused(code::not_found);
@@ -487,7 +502,7 @@ TEST_CASE("golden bytes of controller events decode") {
        addresses_changed{1, "west", "ann:7001", "ann:8081", "ann:9081"}, drain_begun{1},
        drain_cancelled{1}, removed{1}, members_recorded{{changing}}, format_opened{6},
        map_changed{{1, {{0, 32768}}, {{1, {1, 2}}}, slot_move{2, 0, 1, {16384, 32768}}}},
-       restore_recorded{{{1000}, {2000}, "old", true}},
+       restore_recorded{{{1000}, {2000}, "old", true}}, outages_recorded{{{{1000}, {2000}}}},
        resizing_changed{{true, placement::resizing_phase::moving, 3,
                          placement::started_move{placement::move_reason::load, {1000}}}}});
 }

@@ -24,8 +24,8 @@ class Backups:
         moment, size, added = self.run("create", "--admin", node.admin, *words).split()[-3:]
         return moment, int(size), int(added)
 
-    def restore(self, *words):
-        node = Node({"links.port": free_port()})
+    def restore(self, *words, options=None, clock=None):
+        node = Node((options or {}) | {"links.port": free_port()}, clock=clock)
         self.run("restore", "--data-dir", node.data, *words)
         return node
 

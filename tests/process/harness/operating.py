@@ -37,6 +37,26 @@ def not_ready_reason(node):
     return "" if response.status == 200 else response.json["detail"]
 
 
+def wait_for_log(node, text, seconds=30):
+    wait_until(lambda: text in node.log_text(), f"the log has {text}", seconds, 0.05, node.log_tail)
+
+
+def ctl(node, *words):
+    status, printed, error = run_program("ctl", *words, "--admin", node.admin)
+    assert status == 0, error
+    return printed
+
+
+def wait_until_level(nodes):
+    """Waits until each partition has all its entries on all these nodes."""
+    def is_level():
+        replicas = fetch(nodes[0].admin, "/admin/replicas")[1] or []
+        level = [one for one in replicas if one["behind"] == 0]
+        return level and len(level) == len(nodes) * len({one["partition"] for one in replicas})
+
+    wait_until(is_level, "no replica is behind", 30, 0.1, nodes[0].log_tail)
+
+
 def links_address(node):
     return f"127.0.0.1:{node.options['links.port']}"
 

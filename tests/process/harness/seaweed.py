@@ -19,6 +19,7 @@ class Proxy(http.server.BaseHTTPRequestHandler):
 
     def forward(self):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.server.requests.append((self.command, self.path))
         if time.monotonic() < self.server.down_until:
             self.server.refused += 1
             status, content = 503, b"<Error><Code>SlowDown</Code></Error>"
@@ -38,6 +39,7 @@ class Seaweed(http.server.ThreadingHTTPServer):
         program = find_tool("weed")
         super().__init__(("127.0.0.1", 0), Proxy)
         self.down_until, self.refused, self.s3_port = 0, 0, free_port()
+        self.requests = []
         identities = [{"name": "shop", "actions": ["Admin", "Read", "Write", "List"],
                        "credentials": [{"accessKey": KEY_ID, "secretKey": SECRET}]}]
         (folder / "s3.json").write_text(json.dumps({"identities": identities}))

@@ -105,6 +105,7 @@ def test_an_erasure_outlives_a_backup_of_a_cluster_that_lacks_it(backups, start_
     Client(node.admin).post("/admin/erasures", {"user_id": person.id}).expect(202)
     backups.create(node)
     with behind.restart({"backup.secret": SECRET}):
+        Client(behind.admin).post("/admin/restore/confirm").expect(200)
         for _ in range(2):
             backups.create(behind, "--keep", 1)
     with backups.restore() as restored:

@@ -111,6 +111,7 @@ def test_everything_is_lost_under_load_and_restored_to_a_chosen_time(location, t
     for one in nodes:
         one.discard()
 
+    assert "restored and verified" in backups.run("rehearse", "--data-dir", tmp_path / "scratch")
     with backups.restore("--at", moment, "--limits.request_deadline_ms=100") as restored:
         cut, before, after = seconds_of(moment), 0, 0
         for begun, ended, order, token in purchases:
@@ -128,16 +129,6 @@ def test_everything_is_lost_under_load_and_restored_to_a_chosen_time(location, t
         wait_until(lambda: is_erased(erased_before) and is_erased(erased_after),
                    "both accounts are erased", 90, 0.2)
         books.verify(restored.admin)
-
-
-def test_a_restored_copy_leaves_the_location_to_its_running_original(backups, start_node):
-    original = start_node(SCHEDULE | backups.options)
-    wait_for_backup_after(backups, time.time())
-    options = SCHEDULE | backups.options | {"backup.interval_ms": 3000}
-    with backups.restore().restart(options) as copy:
-        wait_until(lambda: "still writes" in copy.log_text(), "the copy is refused", 40)
-        assert metric(copy, LAST_BACKUP) == 0
-    assert metric(original, "resalehub_backup_failures_total") == 0
 
 
 def test_refunds_and_payouts_wait_until_a_restore_is_confirmed(backups, start_node):

@@ -1,0 +1,157 @@
+"""Disks that were put back to an earlier state, and files with flipped bytes."""
+
+import shutil
+
+import pytest
+
+from harness import books
+from harness.backups import SECRET, Backups
+from harness.client import Client
+from harness.operating import (ctl, links_address, metric, run_with_options, start_three,
+                               wait_for_log, wait_until_level, wait_until_replicated)
+from harness.story import RetryingMarket
+from harness.waiting import wait_until
+
+ONE_PARTITION = {"cluster.partitions": 1}
+
+
+def buy(node, count):
+    market = RetryingMarket(node.http)
+    buyer, listing = market.person(), market.seller().sell(quantity=count)
+    orders = [buyer.buy(listing)["order_ids"][0] for _ in range(count)]
+    books.verify(node.admin)
+    return lambda at: {Client(at.http, buyer.api.token).get(f"/v1/orders/{one}").status
+                       for one in orders} == {200}
+
+
+def leader_first(nodes):
+    leader = Client(nodes[0].admin).get("/admin/partitions").expect(200)[0]["leader"]
+    return sorted(nodes, key=lambda one: one.options["node.name"] != leader)
+
+
+def take_snapshot(node):
+    """Returns a function that kills the node and puts the snapshot back."""
+    node.kill()
+    snapshot = shutil.copytree(node.data, node.directory / "snapshot")
+    node.start()
+
+    def roll_back():
+        if node.is_running():
+            node.kill()
+        shutil.rmtree(node.data)
+        snapshot.rename(node.data)
+
+    return roll_back
+
+
+def damage_largest_table(node, place=lambda size: size // 3):
+    node.stop()
+    node.start().stop()  # a start writes the rows of the write-ahead file into tables
+    assert "ok       checksums of" in run_with_options(node, "doctor")[1]
+    table = max(node.data.glob("state/*.sst"), key=lambda one: one.stat().st_size)
+    with open(table, "r+b") as file:
+        file.seek(place(table.stat().st_size))
+        file.write(b"sixteen bad byte")
+    status, printed = run_with_options(node, "doctor")
+    assert status == 1 and table.name in printed, printed
+    return printed
+
+
+def test_a_rolled_back_follower_is_repaired(start_node):
+    # With a long election timeout, no new leader repairs it by chance.
+    nodes = start_three(start_node, ONE_PARTITION | {"cluster.election_ticks": 40})
+    leader, follower, third = leader_first(nodes)
+    roll_back = take_snapshot(follower)
+    follower.stop()
+    follower.start()  # the snapshot has counted fewer starts than the peers
+    has_orders = buy(leader, 5)
+    roll_back()
+
+    wait_for_log(follower.start(), "entries_lost", 10)
+    wait_for_log(leader, "follower_lost_entries")
+    wait_until_level(nodes)
+    third.stop()
+    assert buy(leader, 1)(follower) and has_orders(follower)
+    behind = {line.split()[1] for line in ctl(leader, "replicas").splitlines()[1:]
+              if int(line.split()[-1]) > 3}
+    assert behind == {third.options["node.name"]}
+
+
+def test_a_node_with_commits_that_the_cluster_has_lost_stops(start_node, tmp_path):
+    first, second, third = nodes = leader_first(start_three(start_node, ONE_PARTITION))
+    roll_back = take_snapshot(second)
+    third.stop()
+    has_orders = buy(first, 5)
+    first.kill()
+    roll_back()
+    second.launch()
+    buy(third.start(), 1)
+
+    for _ in "meets the leader", "remembers that":
+        assert first.launch().wait() == 2 and "that the leader lacks" in first.log_tail(1)
+    backups = Backups(tmp_path)
+    backups.run("create", "--stopped", "--data-dir", first.data)
+    with backups.restore() as copy:
+        assert has_orders(copy)
+
+    shutil.rmtree(first.data)
+    first.restart({"join": links_address(third)})
+    wait_until_replicated(nodes)
+    second.stop()
+    assert buy(first, 1)(third)
+
+
+def test_a_rolled_back_single_node_names_the_newer_backup(start_node, tmp_path):
+    backups = Backups(tmp_path)
+    node = start_node(ONE_PARTITION | backups.options
+                      | {"backup.interval_ms": 1000, "backup.rehearsal_interval_ms": 0})
+    roll_back = take_snapshot(node)
+    buy(node, 5)
+    backups.create(node)
+    assert "data_older_than_backup" not in node.log_text()
+    buy(node, 1)
+    node.stop()
+    backups.run("create", "--stopped", "--data-dir", node.data)
+    roll_back()
+    wait_for_log(node.start(), "data_older_than_backup")
+    assert metric(node, "resalehub_data_older_than_backup") == 1
+    assert "restore with --at" in run_with_options(node, "doctor")[1]
+
+
+@pytest.mark.parametrize("place", [lambda size: size // 3, lambda size: size - 16],
+                         ids=["rows", "footer"])
+def test_a_damaged_node_rebuilds_itself(place, start_node):
+    first, second, third = nodes = start_three(start_node, {
+        "cluster.partitions": 2, "storage.check_interval_ms": 2000})
+    has_orders = buy(second, 20)
+    assert "rebuilds itself" in damage_largest_table(first, place)
+
+    def is_rebuilt():
+        if not first.is_running():  # it has read the damaged rows; a service manager does this
+            assert first.wait() == 74
+            first.launch()
+        return "rebuild_started" in first.log_text() and first.responds("/readyz")
+
+    first.launch()
+    wait_until(is_rebuilt, "it has joined again", 60, 0.1, first.log_tail)
+    wait_until_replicated(nodes)
+    wait_until(lambda: metric(first, "resalehub_replica_comparisons_total"), "replicas agree", 30)
+    assert metric(first, "resalehub_node_rebuilt") == 1
+    assert sum(metric(one, "resalehub_replica_differences_total") for one in nodes) == 0
+    third.stop()
+    assert buy(first, 1)(first) and has_orders(first)
+
+
+def test_a_damaged_single_node_names_the_backup(start_node, tmp_path):
+    backups = Backups(tmp_path)
+    node = start_node(ONE_PARTITION | backups.options
+                      | {"backup.interval_ms": 0, "storage.encryption_secret": SECRET})
+    has_orders = buy(node, 20)
+    advice = f"The newest backup is of {backups.create(node)[0]}"
+    assert advice in damage_largest_table(node)
+    wait_for_log(node.launch(), advice)
+    node.kill()
+
+    node.data.rename(node.directory / "damaged")
+    assert run_with_options(node, "backup", "restore")[0] == 0
+    assert has_orders(node.start())
