@@ -4,6 +4,7 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   chat_load.cpp
   checkout.cpp
   cluster_ban.cpp
+  cluster_checks.cpp
   cluster_commands.cpp
   cluster_costs.cpp
   cluster_failover.cpp

@@ -27,6 +27,7 @@ void measure_office(const settings& all, report& into);
 // -- several nodes on this machine ----------------------------------------------------------------
 
 void measure_cluster_commands(const settings& all, report& into);
+void measure_cluster_checks(const settings& all, report& into);
 void measure_cluster_purchases(const settings& all, report& into);
 void measure_cluster_reads(const settings& all, report& into);
 void measure_cluster_costs(const settings& all, report& into);

@@ -138,13 +138,15 @@ void local_nodes::read_nodes_from(child_process& up, const std::filesystem::path
 
 void local_nodes::kill(std::size_t which) { ::kill(nodes_[which].id, SIGKILL); }
 
-void local_nodes::start(std::size_t which) {
+void local_nodes::start(std::size_t which, const std::vector<std::string>& more_flags) {
   auto& one = nodes_[which];
   for (auto& process : processes_)
     if (process.id() == one.id) process.wait_for_end();
   wait_for(one.name + " ends", [&] { return has_ended(one.id); });
   const auto log = folder_ / (one.name + ".again.log");
-  one.id = processes_.emplace_back(one.command, log).id();
+  auto command = one.command;
+  command.insert(command.end(), more_flags.begin(), more_flags.end());
+  one.id = processes_.emplace_back(command, log).id();
 }
 
 bool local_nodes::ready(std::size_t which) const {

@@ -35,7 +35,7 @@ class local_nodes {
   /// Sends SIGKILL and does not wait.
   void kill(std::size_t which);
   /// Waits for the end of the killed process and starts a new one. Does not wait until it is ready.
-  void start(std::size_t which);
+  void start(std::size_t which, const std::vector<std::string>& more_flags = {});
   bool ready(std::size_t which) const;
   void wait_until_ready(std::size_t which) const;
   /// Adds a node and waits until it is ready.

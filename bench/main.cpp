@@ -60,6 +60,8 @@ constexpr benchmark benchmarks[] = {
     {"cluster.purchases",
      "purchases by cart and in one request on three nodes, compared with PostgreSQL and a standby",
      measure_cluster_purchases},
+    {"cluster.checks", "purchases while data is checked and a restore is rehearsed, and without",
+     measure_cluster_checks},
     {"cluster.reads", "linearizable reads per second on three nodes, compared with one node",
      measure_cluster_reads},
     {"cluster.costs", "processor time of commands and purchases on 1, 3 and 5 nodes",
