@@ -57,6 +57,7 @@ add_executable(resalehub
   backup/backup_store.cpp
   backup/backup_writer.cpp
   backup/backup_watch.cpp
+  backup/gentle_pace.cpp
   backup/money_pause.cpp
   backup/new_cluster.cpp
   backup/rebuild_commands.cpp

@@ -21,9 +21,10 @@ std::vector<char*> as_arguments(const std::vector<std::string>& command) {
 }
 
 /// Runs in the new process. Between fork and exec only async-signal-safe functions are allowed.
-[[noreturn]] void exec_node(char* const* words, char* const* environment, int log, pid_t parent) {
+[[noreturn]] void exec_node(char* const* words, char* const* environment, int log, pid_t parent,
+                            int end_signal) {
   ::setpgid(0, 0);  // Ctrl-C must reach only the parent, which then stops the node
-  ::prctl(PR_SET_PDEATHSIG, SIGTERM);
+  ::prctl(PR_SET_PDEATHSIG, end_signal);
   if (::getppid() != parent) ::_exit(127);  // the parent ended before prctl() took effect
   sigset_t none;
   sigemptyset(&none);
@@ -39,7 +40,7 @@ std::vector<char*> as_arguments(const std::vector<std::string>& command) {
 }  // namespace
 
 result<pid_t> start_process(const std::vector<std::string>& command, const std::string& log_path,
-                            char** environment) {
+                            char** environment, int end_signal) {
   const int log = ::open(log_path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
   if (log < 0)
     return problem{code::internal,
@@ -47,7 +48,7 @@ result<pid_t> start_process(const std::vector<std::string>& command, const std::
   const auto words = as_arguments(command);
   const auto parent = ::getpid();
   const auto process = ::fork();
-  if (process == 0) exec_node(words.data(), environment, log, parent);
+  if (process == 0) exec_node(words.data(), environment, log, parent, end_signal);
   ::close(log);
   if (process < 0)
     return problem{code::internal,

@@ -159,7 +159,8 @@ void add_backup_commands(CLI::App& app, const options& defaults, command_line& i
   add("list", "List the backups.", backup_subcommand::list)
       ->add_flag("--long", into.backup.is_long, "Also show which are full, and who wrote each.");
   add("rehearse", "Restore the newest backup into a scratch folder, and verify it.",
-      backup_subcommand::rehearse);
+      backup_subcommand::rehearse)
+      ->add_flag("--gentle", into.backup.is_gentle, "Go slowly while the machine is busy.");
   auto* verify = add("verify", "Check every file of a backup.", backup_subcommand::verify);
   auto* restore = add("restore", "Create the first node of a new cluster from a backup.",
                       backup_subcommand::restore);

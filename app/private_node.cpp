@@ -45,7 +45,7 @@ result<done> private_node::start(const std::filesystem::path& directory, const o
   for (const auto* size : {&set.storage_free_min_bytes, &set.storage_state_cache_bytes,
                            &set.entities_memory_bytes, &set.auth_argon2_memory_bytes})
     command.push_back("--" + std::string{size->name()} + '=' + std::to_string(**size));
-  TRY(process, start_process(command, log_path_, environment.data()));
+  TRY(process, start_process(command, log_path_, environment.data(), SIGKILL));
   process_ = process;
 
   for (milliseconds waited{0}; waited < private_node_timeout;
@@ -67,6 +67,7 @@ result<done> private_node::start(const std::filesystem::path& directory, const o
 result<done> private_node::stop() {
   if (process_ == 0) return done{};
   ::kill(process_, SIGTERM);
+  ::kill(process_, SIGCONT);
   int status = 0;
   for (milliseconds waited{0}; ::waitpid(process_, &status, WNOHANG) == 0;
        waited += private_node_poll_interval) {

@@ -7,6 +7,7 @@
 
 #include <filesystem>
 
+#include <atomic>
 #include "app/admin_client.hpp"
 #include "app/backup/backup_command.hpp"
 
@@ -24,6 +25,7 @@ class private_node {
   result<done> start(const std::filesystem::path& directory, const options& set,
                      const std::map<const any_option*, std::string>& values = {});
   const admin_client_options& admin() const { return admin_; }
+  pid_t process() const { return process_; }  ///< 0 while none runs; any thread
   /// Waits until the process has ended. Fails unless it ended well.
   result<done> stop();
 
@@ -33,7 +35,7 @@ class private_node {
 
   const backup_ports& ports_;
   std::string log_path_;
-  pid_t process_ = 0;
+  std::atomic<pid_t> process_{0};
   admin_client_options admin_{};
 };
 

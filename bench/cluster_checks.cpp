@@ -4,7 +4,6 @@
 
 #include <fstream>
 
-#include <sys/resource.h>
 #include <csignal>
 #include "bench/benchmarks.hpp"
 #include "bench/local_nodes.hpp"
@@ -47,15 +46,14 @@ void measure_cluster_checks(const settings& all, report& into) {
   if (child_process{backup_command("create"), place.path() / "backup.log"}.wait_for_end() != 0)
     throw std::runtime_error("the backup has failed");
 
+  auto rehearse = backup_command("rehearse");
+  rehearse.emplace_back("--gentle");
   std::vector<double> with_per_s, without_per_s;
   for (int turn = 0; turn < 2 * all.rounds; ++turn) {
     const bool has_checks = turn % 4 == 1 || turn % 4 == 2;  // each kind goes first in turn
     restart_with_checks(nodes, has_checks);
     std::optional<child_process> rehearsal;
-    if (has_checks) {
-      rehearsal.emplace(backup_command("rehearse"), place.path() / "rehearsal.log");
-      ::setpriority(PRIO_PROCESS, rehearsal->id(), 15);  // as a node does
-    }
+    if (has_checks) rehearsal.emplace(rehearse, place.path() / "rehearsal.log");
     (has_checks ? with_per_s : without_per_s)
         .push_back(buy(nodes.endpoints(), where, {.seconds = all.seconds}).per_s);
     if (rehearsal && rehearsal->ended()) throw std::runtime_error("the rehearsal has ended early");

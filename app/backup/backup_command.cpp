@@ -58,7 +58,7 @@ result<std::string> backup_command::run() {
     return describe_backups({made});
   }
   if (wanted_.chosen == backup_subcommand::rehearse)
-    return rehearse_restore(store_, options_, ports_);
+    return rehearse_restore(store_, options_, ports_, wanted_.is_gentle);
   TRY(location, backup_location::open(store_));
   if (const auto& missing = location.missing_catalog()) {
     if (location.catalog().empty()) return *missing;

@@ -18,9 +18,10 @@ struct backup_options {
   std::optional<instant> at;  ///< use the newest backup that is not after this time
   /// `create` deletes all but so many of the backups that were made by hand; 0: it deletes none.
   std::size_t keep = 0;
-  bool full = false;     ///< `create` copies all rows
-  bool is_long = false;  ///< `list` prints more columns
-  bool stopped = false;  ///< `create` reads data_dir instead of asking a running node
+  bool full = false;       ///< `create` copies all rows
+  bool is_long = false;    ///< `list` prints more columns
+  bool is_gentle = false;  ///< `rehearse` pauses while the machine is busy
+  bool stopped = false;    ///< `create` reads data_dir instead of asking a running node
   std::vector<std::string> other_folders;  ///< of further stopped nodes
 };
 

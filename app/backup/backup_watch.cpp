@@ -4,7 +4,6 @@
 
 #include <filesystem>
 
-#include <sys/resource.h>
 #include "app/backup/backup_location.hpp"
 #include "app/backup/backup_schedule.hpp"
 #include "app/child_process.hpp"
@@ -17,7 +16,6 @@ constexpr milliseconds watch_interval_max{60'000};
 constexpr milliseconds catalog_interval_max = std::chrono::hours{1};
 /// A rehearsal that has not passed is repeated after this time.
 constexpr milliseconds rehearsal_retry_pause = std::chrono::hours{1};
-constexpr int rehearsal_niceness = 15;
 
 }  // namespace
 
@@ -83,12 +81,11 @@ void backup_watch::follow_rehearsals(node& running) {
 /// The child gets the flags and the environment of this node.
 void backup_watch::start_rehearsal(instant now) {
   auto command = own_command();
-  command.at(1) = "rehearse";
-  command.insert(command.begin() + 1, "backup");
-  const auto started = start_process(command, "/dev/null", environ);
+  command.at(1) = "--gentle";
+  command.insert(command.begin() + 1, {"backup", "rehearse"});
+  const auto started = start_process(command, "/dev/null", environ, SIGKILL);
   if (!started) return finish_rehearsal(started.problem().detail, now);
   rehearsal_ = *started;
-  ::setpriority(PRIO_PROCESS, rehearsal_, rehearsal_niceness);
 }
 
 void backup_watch::finish_rehearsal(const std::string& end, instant now) {

@@ -9,11 +9,13 @@
 #include "actors/entity_kinds.hpp"
 #include "actors/runtime/stored_entity.hpp"
 #include "app/backup/backup_location.hpp"
+#include "app/backup/gentle_pace.hpp"
 #include "app/backup/market_source.hpp"
 #include "app/backup/new_cluster.hpp"
 #include "app/console.hpp"
 #include "app/private_node.hpp"
 #include "app/stop_signals.hpp"
+#include "cluster/node/ticker.hpp"
 #include "storage/data_directory.hpp"
 
 namespace resalehub {
@@ -26,23 +28,29 @@ constexpr std::uint64_t rehearsal_space_factor = 4;
 class rehearsal {
  public:
   rehearsal(backup_store& store, const options& set, const backup_ports& ports,
-            std::filesystem::path folder)
-      : store_(store), options_(set), ports_(ports), folder_(std::move(folder)) {}
+            std::filesystem::path folder, bool is_gentle)
+      : store_(store), options_(set), ports_(ports), folder_(std::move(folder)) {
+    if (is_gentle) pace_.emplace(ports.clock);
+  }
 
   /// Fails with `insufficient_storage` if the disk is too small.
   result<std::string> run();
 
  private:
   std::optional<problem> check_space(std::uint64_t backup_bytes) const;
+  void pause_if_gentle() {
+    if (pace_ && !ports_.signals.interrupted()) ports_.signals.pause(pace_->next_pause(0));
+  }
   result<done> list_objects();
   void check_pictures(const state_store& state, keys::partition_number partition);
-  result<verify::verification> verify_copy() const;
+  result<verify::verification> verify_copy();
   std::optional<problem> check_no_picture_is_missing();
 
   backup_store& store_;
   const options& options_;
   const backup_ports& ports_;
   const std::filesystem::path folder_;
+  std::optional<gentle_pace> pace_;
   std::vector<std::size_t> objects_;  ///< hashes of the keys in the bucket, sorted
   std::size_t pictures_ = 0;
   std::vector<std::pair<user_id, picture_id>> missing_;
@@ -63,8 +71,10 @@ result<std::string> rehearsal::run() {
                                               .source_cluster = manifest.source.cluster,
                                               .is_isolated = true},
                     .import_rows = [&](state_store& state) -> result<done> {
-                      TRY_VOID(location.read_chunks(
-                          chain, [&](std::string_view rows) { state.import_rows(rows); }));
+                      TRY_VOID(location.read_chunks(chain, [&](std::string_view rows) {
+                        state.import_rows(rows);
+                        pause_if_gentle();
+                      }));
                       for (keys::partition_number p = 0; p < count_partitions(manifest.source); ++p)
                         check_pictures(state, p);
                       return done{};
@@ -131,17 +141,24 @@ void rehearsal::check_pictures(const state_store& state, keys::partition_number 
     restore_entity(read_entity(state, partition, *id), *entity);
     const auto s = unpack_trusted<picture::state>(entity->snapshot(), "a picture can be read");
     ++pictures_;
+    pause_if_gentle();
     if (!is_complete(s)) missing_.emplace_back(s.source.owner, s.source.id);
     return true;
   });
 }
 
-result<verify::verification> rehearsal::verify_copy() const {
+result<verify::verification> rehearsal::verify_copy() {
   private_node copy{ports_};
+  if (ports_.signals.interrupted())
+    return problem{code::internal, "A signal has stopped the command."};
+  std::optional<ticker> throttle;
+  if (pace_)
+    throttle.emplace("throttle", milliseconds{10}, [&] { pace_->throttle(copy.process()); });
   TRY_VOID(copy.start(folder_ / "data", options_,
                       {{&options_.storage_encryption_secret, *options_.storage_encryption_secret},
                        {&options_.payments_provider, "none"},
-                       {&options_.shipping_carrier, "none"}}));
+                       {&options_.shipping_carrier, "none"},
+                       {&options_.limits_request_deadline_ms, "60000"}}));
   TRY(found, admin_client{copy.admin()}.verify_market());
   return std::move(found.value);
 }
@@ -188,11 +205,11 @@ result<std::filesystem::path> rehearsal_folder::create() const {
 }
 
 result<std::string> rehearse_restore(backup_store& store, const options& set,
-                                     const backup_ports& ports) {
+                                     const backup_ports& ports, bool is_gentle) {
   std::ofstream{"/proc/self/oom_score_adj"} << 1000;  // a node on this machine must survive
   const rehearsal_folder scratch{set};
   TRY(folder, scratch.create());
-  auto ended = rehearsal{store, set, ports, folder}.run();
+  auto ended = rehearsal{store, set, ports, folder, is_gentle}.run();
   // A wrong secret or location must not replace the record.
   if (ports.signals.interrupted() || !store.read(backup_store::catalog_name)) return ended;
   if (!ended && is_lost_file(ended.problem()))

@@ -37,7 +37,7 @@ class rehearsal_folder {
 
 /// Returns the `detail` of its record, as a problem unless the rehearsal has passed.
 result<std::string> rehearse_restore(backup_store& store, const options& set,
-                                     const backup_ports& ports);
+                                     const backup_ports& ports, bool is_gentle);
 
 /// Returns nothing if there is no record, or it cannot be read.
 std::optional<rehearsal_record> read_rehearsal(backup_store& store);

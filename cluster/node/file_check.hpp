@@ -18,7 +18,6 @@ class file_check {
   node_context& node_;
   std::vector<table_file> unchecked_;
   steady_instant next_pass_at_ = node_.started_at;
-  steady_instant next_file_at_ = node_.started_at;
 };
 
 }  // namespace resalehub

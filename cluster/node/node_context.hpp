@@ -22,6 +22,7 @@
 #include "actors/runtime/runtime_metrics.hpp"
 #include "cluster/network/links.hpp"
 #include "cluster/network/message_sender.hpp"
+#include "cluster/node/check_budget.hpp"
 #include "cluster/node/cluster_view.hpp"
 #include "cluster/node/fatal_errors.hpp"
 #include "cluster/node/node_options.hpp"
@@ -140,6 +141,7 @@ struct node_context {
   clock_guard clock;
   const node_actors_ports ports;  ///< with `clock` in place of the system's clock
   outage_watch outages{clock, options.clocks.outage, ports.stored_clock};
+  check_budget checks{clock, options.workers};
   const steady_instant started_at = ports.clock->steady_now();
   /// The format in the roster. The first node of a new cluster has no roster yet.
   std::atomic<std::uint32_t> cluster_format{

@@ -45,7 +45,7 @@ instant replica_comparison::next_turn() const {
 }
 
 void replica_comparison::tick(bool may_propose) {
-  if (is_running() && !is_reading_) hash_next_rows();
+  if (is_running() && !is_reading_ && node_.checks.allows_step()) hash_next_rows();
   const auto next = next_turn();
   if (next == due_ || (replica_.is_leader() && !may_propose)) return;
   const bool is_due = node_.clock.now() >= std::exchange(due_, next);
@@ -77,12 +77,14 @@ void replica_comparison::cancel() {
 void replica_comparison::hash_next_rows() {
   is_reading_ = true;
   reads_.start(
-      [rows = rows_, sum = own_.sum](const state_store&) {
-        const auto chunk = rows->next(hashed_bytes_per_tick);
-        row_hasher hasher;
-        hasher.sum = sum;
-        check(visit(chunk.rows, hasher), "the rows of a snapshot can be read");
-        return std::pair{hasher.sum, chunk.last != 0};
+      [rows = rows_, sum = own_.sum, &budget = node_.checks](const state_store&) {
+        return budget.spend([&] {
+          const auto chunk = rows->next(hashed_bytes_per_tick);
+          row_hasher hasher;
+          hasher.sum = sum;
+          check(visit(chunk.rows, hasher), "the rows of a snapshot can be read");
+          return std::pair{hasher.sum, chunk.last != 0};
+        });
       },
       [this](std::pair<std::uint64_t, bool> step) {
         const auto [sum, is_last] = step;

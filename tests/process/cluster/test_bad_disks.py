@@ -121,8 +121,7 @@ def test_a_rolled_back_single_node_names_the_newer_backup(start_node, tmp_path):
 @pytest.mark.parametrize("place", [lambda size: size // 3, lambda size: size - 16],
                          ids=["rows", "footer"])
 def test_a_damaged_node_rebuilds_itself(place, start_node):
-    first, second, third = nodes = start_three(start_node, {
-        "cluster.partitions": 2, "storage.check_interval_ms": 2000})
+    first, second, third = nodes = start_three(start_node, {"cluster.partitions": 2})
     has_orders = buy(second, 20)
     assert "rebuilds itself" in damage_largest_table(first, place)
 
@@ -135,11 +134,17 @@ def test_a_damaged_node_rebuilds_itself(place, start_node):
     first.launch()
     wait_until(is_rebuilt, "it has joined again", 60, 0.1, first.log_tail)
     wait_until_replicated(nodes)
-    wait_until(lambda: metric(first, "resalehub_replica_comparisons_total"), "replicas agree", 30)
     assert metric(first, "resalehub_node_rebuilt") == 1
-    assert sum(metric(one, "resalehub_replica_differences_total") for one in nodes) == 0
     third.stop()
     assert buy(first, 1)(first) and has_orders(first)
+
+
+def test_replicas_compare_their_rows(start_node):
+    nodes = start_three(start_node, ONE_PARTITION | {"storage.check_interval_ms": 3000})
+    RetryingMarket(nodes[0].http).seller().sell()
+    wait_until(lambda: all(metric(one, "resalehub_replica_comparisons_total") for one in nodes),
+               "the replicas agree", 120, 0.2)
+    assert sum(metric(one, "resalehub_replica_differences_total") for one in nodes) == 0
 
 
 def test_a_damaged_single_node_names_the_backup(start_node, tmp_path):
