@@ -67,7 +67,7 @@ std::string read_stored_log(const options& set) {
     return {std::istreambuf_iterator<char>{file}, {}};
   }
   std::string log;
-  // NOLINTNEXTLINE(cert-env33-c): the command is constant
+  // NOLINTNEXTLINE(bugprone-command-processor): the command is constant
   if (auto* journal = ::popen("journalctl -q -u resalehub -n 20000 -o cat 2>/dev/null", "r")) {
     for (char part[4096]; std::fgets(part, sizeof part, journal) != nullptr;) log += part;
     ::pclose(journal);
