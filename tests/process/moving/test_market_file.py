@@ -27,6 +27,7 @@ from harness.market_files import (
 from harness.node import ROOT, binary, clean_environment, free_port, run_program
 from harness.operating import start_three
 from harness.story import Market
+from harness.waiting import wait_until
 
 REFERENCE = ROOT / "docs" / "reference"
 LINE_BYTES_MAX = 256 * 1024
@@ -87,6 +88,8 @@ def test_a_dry_run_imports_nothing_and_a_second_run_changes_nothing(node, market
     assert first.stdout.split()[4:16] == "person 2 2 0 listing 1 1 0 order 1 1 0".split()
     assert "importing listings: 0 of 1\n" in first.stderr
     assert has_account(market, "twice-ann")
+    # The last of the twelve entities may come into being after the command has ended.
+    wait_until(lambda: books.verify(node.admin)["entities_checked"] >= 12, "all entities exist")
     entities = books.verify(node.admin)["entities_checked"]
     assert counts_of(run_import(node, path, "--json")) == {
         "person": (0, 2), "listing": (0, 1), "order": (0, 1)}

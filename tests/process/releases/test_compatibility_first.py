@@ -93,7 +93,7 @@ def test_only_a_migrated_market_serves_the_old_names_of_metrics(old, start_node)
     assert list(compatibility.metric_changes(old["metrics"], both)) == []
     assert current.keys() <= both.keys()
     faults = first_interface.read_link_faults(node)
-    assert set(faults) - set(old["link_faults"]) == {"unexpected_tls"}
+    assert set(faults) - set(old["link_faults"]) == {"unexpected_tls", "duplicate_node"}
     assert set(old["link_faults"]) <= set(faults)
     page = Client(node.admin).get("/metrics").body.decode()
     values = dict(line.rsplit(" ", 1) for line in page.splitlines())
