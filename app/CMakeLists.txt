@@ -66,8 +66,6 @@ add_executable(resalehub
   backup/stopped_market.cpp
   backup/trial_data.cpp
   child_process.cpp
-  damage.cpp
-  doctor_bundle.cpp
   doctor_command.cpp
   doctor_providers.cpp
   external_services.cpp
@@ -79,6 +77,8 @@ add_executable(resalehub
   format2/old_folder.cpp
   format2/old_store.cpp
   format2/settled_market.cpp
+  health/damage.cpp
+  health/doctor_bundle.cpp
   main.cpp
   owner_invitation.cpp
   picture_bucket_owner.cpp

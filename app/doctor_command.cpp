@@ -17,17 +17,17 @@
 #include "app/backup/rehearsal.hpp"
 #include "app/build_identity.hpp"
 #include "app/console.hpp"
-#include "app/damage.hpp"
-#include "app/doctor_bundle.hpp"
 #include "app/doctor_providers.hpp"
 #include "app/format2/migrate_command.hpp"
+#include "app/health/damage.hpp"
+#include "app/health/doctor_bundle.hpp"
 #include "app/start_checks.hpp"
 #include "cluster/network/reloadable_tls_context.hpp"
 #include "config/cores.hpp"
 #include "gateway/server/http_server_settings.hpp"
 #include "storage/data_directory.hpp"
-#include "storage/directory_marks.hpp"
-#include "storage/table_files.hpp"
+#include "storage/health/directory_marks.hpp"
+#include "storage/health/table_files.hpp"
 
 namespace resalehub {
 namespace {

@@ -9,9 +9,9 @@
 #include "app/backup/trial_data.hpp"
 #include "app/picture_bucket_owner.hpp"
 #include "base/log.hpp"
+#include "cluster/node/health/other_clusters.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/node_settings.hpp"
-#include "cluster/node/other_clusters.hpp"
 #include "config/carrier_choice.hpp"
 #include "config/stage.hpp"
 #include "gateway/gateway_settings.hpp"
@@ -21,7 +21,7 @@
 #include "gateway/providers/sendcloud/provider.hpp"
 #include "gateway/server/http_server_settings.hpp"
 #include "gateway/server/tls_server_context.hpp"
-#include "storage/directory_marks.hpp"
+#include "storage/health/directory_marks.hpp"
 
 namespace resalehub {
 namespace {

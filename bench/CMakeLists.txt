@@ -4,7 +4,6 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   chat_load.cpp
   checkout.cpp
   cluster_ban.cpp
-  cluster_checks.cpp
   cluster_commands.cpp
   cluster_costs.cpp
   cluster_failover.cpp
@@ -18,6 +17,7 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   crawlers.cpp
   endurance.cpp
   harness.cpp
+  health/cluster_checks.cpp
   hot.cpp
   load.cpp
   local_nodes.cpp

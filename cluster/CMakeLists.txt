@@ -40,8 +40,11 @@ target_compile_options(resalehub_placement PRIVATE -Wno-maybe-uninitialized)
 add_library(resalehub_cluster STATIC
   network/node_messages.cpp
   node/controller_actor.cpp
-  node/file_check.cpp
   node/format_gate.cpp
+  node/health/file_check.cpp
+  node/health/other_clusters.cpp
+  node/health/outage_watch.cpp
+  node/health/replica_comparison.cpp
   node/idle_partitions.cpp
   node/joining.cpp
   node/local_list.cpp
@@ -51,14 +54,11 @@ add_library(resalehub_cluster STATIC
   node/node_context.cpp
   node/node_purge.cpp
   node/node_settings.cpp
-  node/other_clusters.cpp
-  node/outage_watch.cpp
   node/partition_actor.cpp
   node/partition_backup.cpp
   node/partition_sizes.cpp
   node/peer_router_actor.cpp
   node/replica_age.cpp
-  node/replica_comparison.cpp
   node/request_forwarder.cpp
   node/settings_follower.cpp
   node/slot_receiver.cpp

@@ -4,7 +4,7 @@
 
 # These folders are one unit together with their subfolders.
 set(whole_folders
-  "base|actors/runtime|actors/trade|app|tests/simulation/workloads")
+  "base|storage|cluster/node|actors/runtime|actors/trade|app|tests/simulation/workloads")
 # These folders are too small for units of their own, and share one in each target.
 set(small_folders "actors(/market|/promotion|/shipping)?|gateway(/api/(market|promotion|shared))?")
 # The sources whose paths begin like this are a unit of their own, so that a rebuild is quick.

@@ -3,10 +3,11 @@ add_library(resalehub_storage STATIC
   applier.cpp
   change_journal.cpp
   data_directory.cpp
-  directory_marks.cpp
   encrypted_files.cpp
   file_keys.cpp
   file_purge.cpp
+  health/directory_marks.cpp
+  health/table_files.cpp
   io_error_monitor.cpp
   keys.cpp
   log_dictionary.cpp
@@ -22,7 +23,6 @@ add_library(resalehub_storage STATIC
   state_reader.cpp
   state_store.cpp
   storage_failure.cpp
-  table_files.cpp
   write_ahead_check.cpp
   write_list.cpp
 )

@@ -16,8 +16,8 @@
 
 #include "base/check.hpp"
 #include "base/id.hpp"
-#include "storage/directory_marks.hpp"
 #include "storage/encrypted_files.hpp"
+#include "storage/health/directory_marks.hpp"
 
 namespace resalehub {
 namespace {

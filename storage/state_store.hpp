@@ -18,8 +18,8 @@
 
 #include "base/result.hpp"
 #include "storage/file_purge.hpp"
+#include "storage/health/table_files.hpp"
 #include "storage/keys.hpp"
-#include "storage/table_files.hpp"
 #include "storage/write_list.hpp"
 
 namespace rocksdb {

@@ -30,7 +30,7 @@ FOLDERS = [
     "app",
 ]
 # Their subfolders have no order among themselves.
-ONE_COMPONENT = r"(base|actors/runtime|actors/trade|gateway/providers|app)/"
+ONE_COMPONENT = r"(base|storage|actors/runtime|actors/trade|cluster/node|gateway/providers|app)/"
 FILES_MAX = 50  # in one folder
 OUTSIDE = r"tests/|bench/"  # may include anything
 RULES_OF_ENTITIES = r"actors/(?!runtime/)|cluster/placement/"

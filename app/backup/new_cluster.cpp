@@ -1,9 +1,9 @@
 #include "app/backup/new_cluster.hpp"
 
 #include "cluster/network/node_messages.hpp"
+#include "cluster/node/health/outage_watch.hpp"
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
-#include "cluster/node/outage_watch.hpp"
 
 namespace resalehub {
 namespace {

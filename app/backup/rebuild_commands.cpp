@@ -5,8 +5,8 @@
 #include "app/backup/trial_data.hpp"
 #include "app/console.hpp"
 #include "app/stop_signals.hpp"
+#include "cluster/node/health/other_clusters.hpp"
 #include "cluster/node/node_settings.hpp"
-#include "cluster/node/other_clusters.hpp"
 #include "gateway/providers/payment_provider.hpp"
 
 namespace resalehub {

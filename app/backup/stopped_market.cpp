@@ -7,8 +7,8 @@
 
 #include "actors/ports/event_rows.hpp"
 #include "actors/runtime/host/slot_ownership.hpp"
+#include "cluster/node/health/other_clusters.hpp"
 #include "cluster/node/node_settings.hpp"
-#include "cluster/node/other_clusters.hpp"
 #include "cluster/raft/raft_group.hpp"
 
 namespace resalehub {

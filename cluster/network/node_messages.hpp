@@ -50,7 +50,7 @@ struct membership_ended {
   member_number member = 0;
 };
 
-/// The checksum of a replica's rows after a log entry (cluster/node/replica_comparison.hpp).
+/// The checksum of a replica's rows after a log entry (cluster/node/health/replica_comparison.hpp).
 struct replica_checksum {
   static constexpr std::uint32_t since_format = 8;
   keys::partition_number partition = 0;
@@ -165,7 +165,7 @@ struct leadership_announcement {
   std::optional<std::vector<keys::partition_number>> recent = {};
   std::uint64_t map_version = 0;  ///< the version of the sender's partition map
   std::optional<clock_reading> clock = {};
-  std::optional<instant> served_at = {};  ///< see cluster/node/outage_watch.hpp
+  std::optional<instant> served_at = {};  ///< see cluster/node/health/outage_watch.hpp
 };
 
 /// Entities' notifications for clients that are connected to the receiving node.

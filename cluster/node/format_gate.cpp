@@ -1,7 +1,7 @@
 #include "cluster/node/format_gate.hpp"
 
 #include <algorithm>
-#include "cluster/node/other_clusters.hpp"
+#include "cluster/node/health/other_clusters.hpp"
 
 namespace resalehub {
 namespace {

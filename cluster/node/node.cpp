@@ -10,18 +10,18 @@
 #include "actors/runtime/actor_scheduler.hpp"
 #include "base/log.hpp"
 #include "base/text.hpp"
-#include "cluster/node/file_check.hpp"
 #include "cluster/node/format_gate.hpp"
+#include "cluster/node/health/file_check.hpp"
+#include "cluster/node/health/other_clusters.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/node_actors.hpp"
 #include "cluster/node/node_purge.hpp"
 #include "cluster/node/node_settings.hpp"
-#include "cluster/node/other_clusters.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
 #include "cluster/node/settings_follower.hpp"
 #include "cluster/node/ticker.hpp"
-#include "storage/directory_marks.hpp"
+#include "storage/health/directory_marks.hpp"
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::clock_record)
 

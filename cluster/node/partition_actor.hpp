@@ -21,10 +21,10 @@
 
 #include "actors/runtime/host/entity_host.hpp"
 #include "cluster/node/command_waves.hpp"
+#include "cluster/node/health/replica_comparison.hpp"
 #include "cluster/node/idle_partitions.hpp"
 #include "cluster/node/node_context.hpp"
 #include "cluster/node/partition_backup.hpp"
-#include "cluster/node/replica_comparison.hpp"
 #include "cluster/node/slot_receiver.hpp"
 #include "cluster/node/slot_sender.hpp"
 #include "cluster/raft/replica.hpp"

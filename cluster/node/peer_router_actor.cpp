@@ -7,7 +7,7 @@
 
 #include "base/log.hpp"
 #include "cluster/node/format_gate.hpp"
-#include "cluster/node/other_clusters.hpp"
+#include "cluster/node/health/other_clusters.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "search/index_service.hpp"
 

@@ -10,7 +10,7 @@
 #include <string>
 
 #include "actors/market/settings_copy.hpp"
-#include "cluster/node/file_check.hpp"
+#include "cluster/node/health/file_check.hpp"
 #include "cluster/node/node_actors.hpp"
 #include "tests/simulation/log_checker.hpp"
 #include "tests/simulation/node_clock.hpp"

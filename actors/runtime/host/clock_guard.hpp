@@ -24,7 +24,7 @@ namespace resalehub {
 struct clock_limits {
   milliseconds skew_max;
   milliseconds jump_hold;
-  milliseconds outage = {};  ///< see cluster/node/outage_watch.hpp
+  milliseconds outage = {};  ///< see cluster/node/health/outage_watch.hpp
 };
 
 /// The state of the clock that a node keeps on its disk for its next start.

@@ -1,4 +1,4 @@
-#include "cluster/node/file_check.hpp"
+#include "cluster/node/health/file_check.hpp"
 
 #include "base/bug.hpp"
 

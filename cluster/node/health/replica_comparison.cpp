@@ -1,4 +1,4 @@
-#include "cluster/node/replica_comparison.hpp"
+#include "cluster/node/health/replica_comparison.hpp"
 
 #include <sodium.h>
 

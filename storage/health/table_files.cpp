@@ -1,4 +1,4 @@
-#include "storage/table_files.hpp"
+#include "storage/health/table_files.hpp"
 
 #include <rocksdb/convenience.h>
 #include <rocksdb/db.h>

@@ -1,11 +1,11 @@
-#include "app/damage.hpp"
+#include "app/health/damage.hpp"
 
 #include "app/backup/backup_location.hpp"
 #include "app/console.hpp"
-#include "cluster/node/other_clusters.hpp"
-#include "storage/directory_marks.hpp"
+#include "cluster/node/health/other_clusters.hpp"
+#include "storage/health/directory_marks.hpp"
+#include "storage/health/table_files.hpp"
 #include "storage/storage_failure.hpp"
-#include "storage/table_files.hpp"
 
 namespace resalehub {
 

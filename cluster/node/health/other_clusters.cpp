@@ -1,4 +1,4 @@
-#include "cluster/node/other_clusters.hpp"
+#include "cluster/node/health/other_clusters.hpp"
 
 #include <future>
 

@@ -1,4 +1,4 @@
-#include "cluster/node/outage_watch.hpp"
+#include "cluster/node/health/outage_watch.hpp"
 
 #include "base/log.hpp"
 #include "base/message_pack.hpp"

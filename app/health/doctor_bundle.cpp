@@ -1,4 +1,4 @@
-#include "app/doctor_bundle.hpp"
+#include "app/health/doctor_bundle.hpp"
 
 #include <cstdio>
 #include <deque>

@@ -1,4 +1,4 @@
-#include "storage/directory_marks.hpp"
+#include "storage/health/directory_marks.hpp"
 
 #include <mutex>
 
