@@ -6,7 +6,7 @@ use raft::prelude::{Message, MessageType, Raft};
 
 use crate::consensus::tail::Tail;
 
-/// What a message has revealed. The numbers are those of `resalehub_raft_step`.
+/// Whether a message shows lost or conflicting log entries. `resalehub_raft_step` returns it.
 pub enum Finding {
     Nothing = 0,
     OwnEntriesLost = 1,
@@ -52,7 +52,7 @@ fn contradicts(message: &Message, until: u64, raft: &Raft<Tail>) -> bool {
 }
 
 impl History {
-    /// Adds the evidence to the messages that are about to be sent. Call it for every ready.
+    /// Adds log positions to outgoing messages. Call it for each `Ready` batch of raft-rs.
     pub fn annotate(&mut self, messages: &mut [Message], raft: &Raft<Tail>) {
         if self.first_commit.0 != raft.term && raft.commit_to_current_term() {
             self.first_commit = (raft.term, raft.raft_log.committed);
