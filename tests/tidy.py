@@ -33,6 +33,7 @@ FOLDERS = [
 ONE_COMPONENT = r"(base|storage|actors/runtime|actors/trade|cluster/node|gateway/providers|app)/"
 FILES_MAX = 50  # in one folder
 OUTSIDE = r"tests/|bench/"  # may include anything
+SENDERS = r"actors/(?!entity/|runtime/).*\.cpp"  # may include the protocol of any entity
 RULES_OF_ENTITIES = r"actors/(?!runtime/)|cluster/placement/"
 
 # A library's headers, and the files that may include them.
@@ -124,7 +125,8 @@ def a_folder_includes_only_folders_above_it(tree):
     rank = {folder: number for number, folder in enumerate(FOLDERS)}
     for path, line, ours, name in includes(tree):
         here, there = rank.get(component_of(path)), rank.get(component_of(name))
-        if ours and here is not None and there is not None and there > here:
+        is_protocol = re.match(SENDERS, path) and "\nRESALEHUB_PROTOCOL(" in tree.get(name, "")
+        if ours and here is not None and there is not None and there > here and not is_protocol:
             yield f"{path}:{line}: {folder_of(path)}/ may not include {name}"
 
 
@@ -201,6 +203,11 @@ def rules_use_no_floats_or_unordered_containers(tree):
     yield from search(tree, lambda path: re.match(f"{RULES_OF_ENTITIES}|base/money", path),
                       r"\b(float|double|unordered_\w+)\b",
                       "{0}: the result of a rule must repeat exactly")
+
+
+def entities_send_only_checked_commands(tree):
+    yield from search(tree, lambda path: re.match("actors/(?!entity/)", path),
+                      r"\bsend_to<|\bsend\{", "{0}: use send_to(id, command), which checks both")
 
 
 def no_condition_is_inside_an_await(tree):
@@ -291,6 +298,7 @@ RULES = [
     every_outside_call_passes_the_guard_of_copies,
     locks_stay_in_allowed_files,
     rules_use_no_floats_or_unordered_containers,
+    entities_send_only_checked_commands,
     no_condition_is_inside_an_await,
     production_knows_no_tests,
     the_root_holds_no_source_file,

@@ -68,6 +68,9 @@ EXAMPLES = {
          {"actors/community/room.hpp": "std::unordered_map<int, int> members;\n"}],
         [{"actors/trade/cart.cpp": "std::int64_t total = 0;  // not a double\n"},
          {"actors/runtime/host/outbox.cpp": "std::unordered_map<int, int> sent;\n"}]),
+    tidy.entities_send_only_checked_commands: (
+        [{"actors/trade/cart.cpp": "send_to<std::variant<close>>(id, close{});"}],
+        [{"actors/trade/cart.cpp": "send_to(id, close{});"}]),
     tidy.no_condition_is_inside_an_await: (
         [{"gateway/api/trade/carts.cpp": "co_await send(cart ? *cart : empty);\n"}],
         [{"gateway/api/trade/carts.cpp": "co_await send(cart);\nreturn sent ? 1 : 0;\n"}]),

@@ -215,13 +215,13 @@ void take_charges_page(step& d, const index_rows_page& rows) {
     std::erase_if(charges, [](const auto& one) { return one.amount == 0; });
     if (charges.empty()) return;
     e.customers.push_back(customer);
-    auto sent = send_to<invoice_series::command>(
-        invoice_series::derive_id(customer),
-        invoice_series::issue{.month = d.s.closing,
-                              .unused_series = d.s.series_count + e.customers.size(),
-                              .issuer = d.s.issuer,
-                              .vat_bp = d.s.months.at(d.s.closing).vat_bp,
-                              .charges = std::move(charges)});
+    auto sent =
+        send_to(invoice_series::derive_id(customer),
+                invoice_series::issue{.month = d.s.closing,
+                                      .unused_series = d.s.series_count + e.customers.size(),
+                                      .issuer = d.s.issuer,
+                                      .vat_bp = d.s.months.at(d.s.closing).vat_bp,
+                                      .charges = std::move(charges)});
     sent.is_idempotent = true;
     d.made.effects.emplace_back(std::move(sent));
   };

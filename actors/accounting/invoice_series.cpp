@@ -4,6 +4,7 @@
 
 #include "actors/accounting/billing.hpp"
 #include "actors/accounting/months.hpp"
+#include "actors/accounts/user.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "base/bug.hpp"
@@ -111,8 +112,7 @@ result<decision<event>> handle(const state& s, const issue& c, const context& ct
   const bool is_issued = !s.documents.empty() && c.month <= s.documents.back().month;
   if (s.pending || (is_issued && !has_bug(bug::invoice_issued_twice))) return decision<event>{};
   const user_id person{ctx.self.slot, ctx.self.unique};
-  auto question =
-      send_to<std::variant<user::name_customer>>(person, user::name_customer{}, c.month);
+  auto question = send_to(person, user::name_customer{}, c.month);
   question.is_idempotent = true;
   return decision<event>{.events = {requested{.person = person, .wanted = c}},
                          .effects = {std::move(question)}};
@@ -120,10 +120,10 @@ result<decision<event>> handle(const state& s, const issue& c, const context& ct
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
   if (!s.pending || c.tag != s.pending->month) return decision<event>{};
-  user::customer customer;
+  const auto named = reply_to_sent<user::name_customer>(c);
+  auto customer = named ? *named : user::customer{};
   // A deleted account has no name any more.
-  if ((c.refused || !unpack(c.value, customer)) && !s.documents.empty())
-    customer = s.documents.back().customer.unmarked();
+  if (!named && !s.documents.empty()) customer = s.documents.back().customer.unmarked();
   const auto e = make_documents(s, customer, ctx);
   billing::report_issued report{.month = c.tag, .totals = {}};
   for (const auto& one : e.documents) {
@@ -132,7 +132,7 @@ result<decision<event>> handle(const state& s, const receive_answer& c, const co
         report.totals,
         {.invoices = is_credit ? 0 : 1, .credit_notes = is_credit ? 1 : 0, .amount = one.total});
   }
-  auto sent = send_to<billing::command>(billing::derive_id(ctx.parts), report);
+  auto sent = send_to(billing::derive_id(ctx.parts), report);
   sent.is_idempotent = true;
   return decision<event>{.events = {e}, .effects = {std::move(sent)}};
 }

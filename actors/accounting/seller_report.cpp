@@ -56,9 +56,8 @@ std::vector<effect> commands_for_page(const state& s, const index_rows_page& row
     one.is_idempotent = true;
     commands.emplace_back(std::move(one));
   };
-  for (const auto& id : earnings) add(send_to<earning::command>(id, earning::count{}));
-  for (const auto& id : balances)
-    add(send_to<balance::command>(id, balance::rate_years{s.latest.duty}));
+  for (const auto& id : earnings) add(send_to(id, earning::count{}));
+  for (const auto& id : balances) add(send_to(id, balance::rate_years{s.latest.duty}));
   return commands;
 }
 
@@ -127,5 +126,9 @@ result<reply_value> ask(const state& s, const query&, const context& ctx) {
 
 RESALEHUB_ENTITY_KIND("seller_report", .transitions = table.describe(),
                       .personal_data = personal_data_use::none)
+
+send announce(const market::seller_report_duty& duty, std::uint64_t revision, market_parts parts) {
+  return send_to(derive_id(parts), set_duty{revision, duty});
+}
 
 }  // namespace resalehub::seller_report

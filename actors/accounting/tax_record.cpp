@@ -90,9 +90,9 @@ constexpr auto table = make_state_machine<phase>({
 using draft = decision_draft<state, event, tax_record::apply>;
 
 void report_hold(draft& d) {
-  d.add_effect(send_to<balance::command>(
-      balance::derive_id(d.s.seller),
-      balance::tax_hold{.number = d.s.version, .is_held = d.s.phase == phase::held}));
+  d.add_effect(
+      send_to(balance::derive_id(d.s.seller),
+              balance::tax_hold{.number = d.s.version, .is_held = d.s.phase == phase::held}));
 }
 
 void start_hold(draft& d) {

@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "actors/accounts/departure_commands.hpp"
+#include "actors/accounts/user.hpp"
 #include "actors/accounts/vacation_commands.hpp"
+#include "actors/catalog/vacation.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -45,8 +47,7 @@ decision<event> run_step(const state& s, const erasure::step& step) {
 decision<event> start_erasure(milliseconds quiet_ms, const context& ctx) {
   const auto person = person_of(ctx);
   decision<event> d{.events = {started{.person = person, .at = ctx.now, .quiet_ms = quiet_ms}},
-                    .effects = {send_to<std::variant<erase_person>>(person, erase_person{person}),
-                                proceed_at(ctx.now)}};
+                    .effects = {send_to(person, erase_person{person}), proceed_at(ctx.now)}};
   d.effects.emplace_back(departure::report(person, departure::account_closed));
   return d;
 }
@@ -71,18 +72,16 @@ result<decision<event>> handle(const state& s, const request& c, const context& 
   const auto due = ctx.now + c.grace_ms;
   return decision<event>{
       .events = {requested{.person = person, .due_at = due, .quiet_ms = c.quiet_ms}},
-      .effects = {proceed_at(due), send_to<std::variant<vacation::start>>(
-                                       vacation::derive_id(person), vacation::start{})}};
+      .effects = {proceed_at(due), send_to(vacation::derive_id(person), vacation::start{})}};
 }
 
 result<decision<event>> handle(const state& s, const cancel& c, const context& ctx) {
   if (ctx.caller != person_of(ctx)) return entity_not_found();
   if (s.phase == phase::none) return decision<event>{};
   TRY_VOID(table.next(s.phase, c, role::owner));
-  return decision<event>{
-      .events = {cancelled{}},
-      .effects = {cancel_timer{timer_name}, send_to<std::variant<vacation::end>>(
-                                                vacation::derive_id(s.person), vacation::end{})}};
+  return decision<event>{.events = {cancelled{}},
+                         .effects = {cancel_timer{timer_name},
+                                     send_to(vacation::derive_id(s.person), vacation::end{})}};
 }
 
 result<decision<event>> handle(const state& s, const erase_now& c, const context& ctx) {

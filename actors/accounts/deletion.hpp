@@ -120,7 +120,7 @@ RESALEHUB_PROTOCOL(deletion_id, view,
 /// An entity sends this if its `kept_until` has become earlier, or if it has got personal data
 /// after `erase_person`. It has no effect before the erasure has started.
 inline send repeat_erasure(const user_id& person) {
-  return send_to<command>(derive_id(person), erase_again{});
+  return send_to(derive_id(person), erase_again{});
 }
 
 }  // namespace resalehub::deletion

@@ -24,9 +24,7 @@ RESALEHUB_DESCRIBE(report_standing, number, standing)
 inline constexpr report_standing account_closed{.number = INT64_MAX,
                                                 .standing = account_standing::banned};
 
-inline send report(const user_id& person, const report_standing& latest) {
-  return send_to<std::variant<report_standing>>(departure_id{person.slot, person.unique}, latest);
-}
+send report(const user_id& person, const report_standing& latest);
 
 /// Sent by a departure to an offer or an order of its person. The reply is empty.
 struct end_trade {};

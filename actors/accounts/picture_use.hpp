@@ -36,21 +36,9 @@ inline id_list as_list(const std::optional<picture_id>& one) {
 
 /// Reports to the pictures that are in only one of the lists. A list must have no duplicates.
 template <class Count = count_use>
-void report_uses(const id_list& before, const id_list& after, std::vector<effect>& effects) {
-  const auto report = [&](const id_list& all, const id_list& except, std::int64_t change) {
-    for (const auto& one : all)
-      if (std::ranges::find(except, one) == except.end())
-        effects.push_back(send_to<std::variant<Count>>(one, Count{change}));
-  };
-  report(after, before, +1);
-  report(before, after, -1);
-}
+void report_uses(const id_list& before, const id_list& after, std::vector<effect>& effects);
 
 /// Ends a use, and takes the picture off its public address at once unless something else shows it.
-inline void withdraw_use(const picture_id& id, std::vector<effect>& effects) {
-  report_uses({id}, {}, effects);
-  // After any count of hidden uses, a picture is public only while it has a visible use.
-  effects.push_back(send_to<std::variant<count_hidden_use>>(id, count_hidden_use{0}));
-}
+void withdraw_use(const picture_id& id, std::vector<effect>& effects);
 
 }  // namespace resalehub::picture

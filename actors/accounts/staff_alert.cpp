@@ -1,4 +1,5 @@
 #include "actors/accounts/staff_alert_rules.hpp"
+#include "actors/accounts/user.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/ports/index_rows.hpp"
@@ -51,7 +52,7 @@ void alert_staff(const receive_answer& page, const alert& news, std::vector<effe
   if (page.refused || !unpack(page.value, rows)) return;
   for (const auto& row : rows)
     if (const auto id = row_key::id_at_end<user_id>(row.first); id && *id != except)
-      effects.emplace_back(send_to<std::variant<alert>>(*id, news));
+      effects.emplace_back(send_to(*id, news));
   if (rows.size() == alerts_per_page) effects.emplace_back(read_staff(page.tag, rows.back().first));
 }
 

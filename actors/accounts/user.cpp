@@ -15,6 +15,7 @@
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/staff_list.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/trade/cart.hpp"
 #include "base/json.hpp"
 
 namespace resalehub::user {
@@ -75,7 +76,7 @@ void start_merge(const state& s, const merge_guest_cart& c, const context& ctx,
   const bool needs_cart = !s.cart || ctx.caller == *s.cart;  // only a completed cart is the caller
   const auto cart = needs_cart ? ctx.make_id<cart_id>(s.id.slot) : *s.cart;
   if (needs_cart) d.events.push_back(cart_opened{cart});
-  d.effects.push_back(send_to<std::variant<merge_guest_cart>>(cart, c));
+  d.effects.push_back(send_to(cart, c));
 }
 
 decision_result handle(const state& s, const sign_up& c, const context& ctx) {
@@ -101,8 +102,8 @@ decision_result handle(const state& s, const sign_up& c, const context& ctx) {
                                                   .name_screening = c.name_screening},
                                       .sign_in = c.sign_in}},
       .reply = {.content = reply_deferred{}},
-      .effects = {send_to<email_claim::command>(email_claim::derive_id(email, ctx.parts),
-                                                email_claim::claim{s.version}, tag)}};
+      .effects = {
+          send_to(email_claim::derive_id(email, ctx.parts), email_claim::claim{s.version}, tag)}};
 }
 
 /// Handles the answer of the entity email_claim, or a page of the staff.
@@ -127,12 +128,11 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
   const auto claim = email_claim::derive_id(s.profile.email.value, ctx.parts);
   decision<event> d{
       .events = {e, session_opened{.session = number, .at = ctx.now, .client = s.waiting.client}},
-      .effects = {send_to<email_claim::command>(claim, email_claim::confirm{}),
-                  report_contact(s, {})}};
+      .effects = {send_to(claim, email_claim::confirm{}), report_contact(s, {})}};
   // If another account has claimed this identity meanwhile, sign-ins reach that account.
   if (const auto& identity = s.sign_in.provider)
-    d.effects.push_back(send_to<email_claim::command>(email_claim::derive_id(*identity, ctx.parts),
-                                                      email_claim::claim{s.version}));
+    d.effects.push_back(
+        send_to(email_claim::derive_id(*identity, ctx.parts), email_claim::claim{s.version}));
   submit_name(s, s.profile.display_name.value, s.waiting.name_screening, d);
   if (s.waiting.merge) start_merge(s, *s.waiting.merge, ctx, d);
   d.deferred_replies.push_back(

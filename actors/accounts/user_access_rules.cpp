@@ -2,9 +2,14 @@
 
 #include "actors/accounts/departure_commands.hpp"
 #include "actors/accounts/owned_ids.hpp"
+#include "actors/catalog/vacation.hpp"
+#include "actors/community/room_list.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/staff_list.hpp"
+#include "actors/money/balance.hpp"
+#include "actors/money/payout_account.hpp"
+#include "actors/trade/cart.hpp"
 
 namespace resalehub::user {
 namespace {
@@ -18,7 +23,8 @@ problem staff_account_problem() {
 }
 
 send report_standing(const state& s, const entity_id& receiver, bool restricted) {
-  return send_to<std::variant<standing_notice>>(
+  return send_to_one_of<balance_id, room_list::room_list_id, vacation::vacation_id, cart_id,
+                        payout_account_id>(
       receiver, standing_notice{.user = s.id, .number = s.version, .is_restricted = restricted});
 }
 

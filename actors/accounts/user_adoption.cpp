@@ -40,7 +40,7 @@ result<decision<event>> handle(const state& s, const adopt& c, const context& ct
                       .waiting = {.request = ctx.request, .by = {}, .tag = tag},
                       .first_version = c.version > 0 ? c.version - 1 : 0}};
   const auto claim = email_claim::derive_id(c.account.profile.email.value, ctx.parts);
-  d.effects = {send_to<email_claim::command>(claim, email_claim::claim{s.version}, tag)};
+  d.effects = {send_to(claim, email_claim::claim{s.version}, tag)};
   return d;
 }
 
@@ -69,8 +69,7 @@ decision<event> complete_adoption(const state& s, const context& ctx) {
   const auto claim = email_claim::derive_id(s.profile.email.value, ctx.parts);
   decision<event> d{
       .events = {adoption_completed{}},
-      .effects = {send_to<email_claim::command>(claim, email_claim::confirm{}),
-                  report_contact(s, {})},
+      .effects = {send_to(claim, email_claim::confirm{}), report_contact(s, {})},
       .deferred_replies = {
           {.request = s.waiting.request, .by = {}, .content = reply_bytes{}, .created = true}}};
   if (s.declaration && s.declaration->declared.business)

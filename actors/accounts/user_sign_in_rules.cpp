@@ -5,7 +5,9 @@
 #include "actors/accounts/one_time_code.hpp"
 #include "actors/accounts/payout_hold.hpp"
 #include "actors/accounts/user_factor_rules.hpp"
+#include "actors/community/inbox.hpp"
 #include "actors/entity/refusals.hpp"
+#include "actors/money/balance.hpp"
 
 namespace resalehub::user {
 
@@ -25,22 +27,21 @@ const passkey* find_passkey(const state& s, const passkey_id& id) {
 void release_identifier(const state& s, identifier which, const context& ctx, decision<event>& d) {
   const auto value = value_of(s, which);
   if (value.empty()) return;
-  d.effects.push_back(send_to<email_claim::command>(email_claim::derive_id(value, ctx.parts),
-                                                    email_claim::release{s.version}));
+  d.effects.push_back(
+      send_to(email_claim::derive_id(value, ctx.parts), email_claim::release{s.version}));
 }
 
 /// Gives the owner time to notice a takeover before money leaves.
 void hold_payouts(const state& s, milliseconds time, const context& ctx, decision<event>& d) {
   if (!s.is_seller || time == milliseconds{}) return;
-  d.effects.push_back(send_to<std::variant<balance::hold>>(balance_id{s.id.slot, s.id.unique},
-                                                           balance::hold{ctx.now + time}));
+  d.effects.push_back(send_to(balance_id{s.id.slot, s.id.unique}, balance::hold{ctx.now + time}));
 }
 
 /// Stops the losses that an intruder may have arranged before the password was replaced.
 void protect_account(const state& s, milliseconds payout_hold, const context& ctx,
                      decision<event>& d) {
   hold_payouts(s, payout_hold, ctx, d);
-  d.effects.push_back(send_to<deletion::command>(deletion::derive_id(s.id), deletion::cancel{}));
+  d.effects.push_back(send_to(deletion::derive_id(s.id), deletion::cancel{}));
 }
 
 void change_identifier(const state& s, const identifier_changed& e, milliseconds payout_hold,
@@ -63,7 +64,7 @@ result<decision<event>> decide_sign_in(const state& s, const set_identifier& c,
   if (value_of(s, c.which) == c.value) return decision<event>{};
   const auto claim = email_claim::derive_id(c.value, ctx.parts);
   d.events = {claim_started{.change = c, .claim = claim, .request = ctx.request}};
-  d.effects = {send_to<email_claim::command>(claim, email_claim::claim{s.version}, to_text(claim))};
+  d.effects = {send_to(claim, email_claim::claim{s.version}, to_text(claim))};
   return d;
 }
 
@@ -204,9 +205,9 @@ decision<event> finish_claim(const state& s, const receive_answer& c, const cont
     outcome.content = *c.refused;
   } else if (!s.sessions.contains(change.session)) {  // for example, after a password reset
     outcome.content = session_ended_problem();
-    d.effects.push_back(send_to<email_claim::command>(claim, email_claim::release{s.version}));
+    d.effects.push_back(send_to(claim, email_claim::release{s.version}));
   } else {
-    d.effects.push_back(send_to<email_claim::command>(claim, email_claim::confirm{}));
+    d.effects.push_back(send_to(claim, email_claim::confirm{}));
     change_identifier(s, {.which = change.which, .value = change.value}, change.payout_hold_ms, ctx,
                       d);
     if (change.which == identifier::email && !s.sign_in.is_email_verified)
@@ -262,13 +263,12 @@ void remove_other_access(const state& s, milliseconds payout_hold, const context
 send report_contact(state s, const std::vector<event>& events) {
   const auto version = s.version;
   for (const auto& e : events) user::apply(s, e);
-  return send_to<std::variant<messaging::update_contact>>(
-      messaging::inbox_of(s.id),
-      messaging::update_contact{.email = s.profile.email.value,
-                                .locale = s.profile.locale.value_or("").value,
-                                .user_version = version,
-                                .phone = value_of(s, identifier::phone),
-                                .time_zone = s.profile.time_zone.value_or("").value});
+  return send_to(messaging::inbox_of(s.id),
+                 messaging::update_contact{.email = s.profile.email.value,
+                                           .locale = s.profile.locale.value_or("").value,
+                                           .user_version = version,
+                                           .phone = value_of(s, identifier::phone),
+                                           .time_zone = s.profile.time_zone.value_or("").value});
 }
 
 problem session_ended_problem() {

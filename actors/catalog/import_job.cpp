@@ -76,7 +76,7 @@ void add_notes(const state& s, std::span<const line_note> notes, const context& 
 /// Downloads the next picture of the line. After the last one, it sends the line to its listing.
 effect continue_line(const valid_line& one, const context& ctx) {
   const auto number = std::to_string(one.line);
-  if (one.picture_urls.empty()) return send_to<listing::command>(one.target, one.command, number);
+  if (one.picture_urls.empty()) return send_to(one.target, one.command, number);
   const picture_download::request request{.job = job_id{ctx.self},
                                           .owner = one.command.seller,
                                           .url = one.picture_urls.front(),
@@ -150,7 +150,8 @@ decision<event> handle(const state& s, const receive_answer& c, const context& c
   if (c.tag == batch_tag) return send_batch(s, c, ctx);
   const bool is_picture = c.tag.starts_with(picture_tag_prefix);
   if (is_picture && !c.refused) return take_picture(s, c, ctx);
-  auto outcome = c.value == packed(true) ? line_outcome::created : line_outcome::updated;
+  const auto is_new = reply_to_sent<listing::import_line>(c);
+  auto outcome = is_new && *is_new ? line_outcome::created : line_outcome::updated;
   if (c.refused) {
     outcome = line_outcome::failed;
     const auto number = c.tag.substr(is_picture ? picture_tag_prefix.size() : 0);

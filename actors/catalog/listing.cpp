@@ -13,12 +13,14 @@
 #include "actors/catalog/listing_review.hpp"
 #include "actors/catalog/listing_watching.hpp"
 #include "actors/catalog/sold_prices.hpp"
+#include "actors/catalog/vacation.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/staff_list.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/market/fees.hpp"
+#include "actors/trade/offer.hpp"
 #include "base/json.hpp"
 
 namespace resalehub::listing {
@@ -156,8 +158,7 @@ decision_result handle(const state& s, const publish& c, const context& ctx) {
   TRY_VOID(check_publication(s.details, ctx));
   review_publication(s, c.screening, ctx.now, *d);
   if (s.phase == phase::draft)
-    d->effects.push_back(send_to<std::variant<vacation::add_listing>>(vacation::derive_id(s.seller),
-                                                                      vacation::add_listing{}));
+    d->effects.push_back(send_to(vacation::derive_id(s.seller), vacation::add_listing{}));
   return d;
 }
 decision_result handle(const state& s, const pause& c, const context& ctx) {
@@ -287,9 +288,7 @@ decision_result handle(const state& s, const convert& c, const context& ctx) {
 
 // -- decide: offers and the seller's vacation -----------------------------------------------------
 
-send supersede_offer(const offer_id& offer) {
-  return send_to<std::variant<supersede>>(offer, supersede{});
-}
+send supersede_offer(const offer_id& offer) { return send_to(offer, supersede{}); }
 
 decision_result handle(const state& s, const add_offer& c, const context& ctx) {
   const offer_id id{ctx.caller};

@@ -7,6 +7,7 @@
 #include "actors/catalog/listing_ads.hpp"
 #include "actors/catalog/listing_check.hpp"
 #include "actors/catalog/listing_review.hpp"
+#include "actors/catalog/vacation.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/market/active_settings.hpp"
 
@@ -119,8 +120,7 @@ result<decision<event>> handle(const state& s, const adopt& c, const context& ct
   e.id = listing_id{ctx.self};
   // A vacation or a suspension of the seller pauses only the listings that have reported.
   if (e.phase == phase::published || e.phase == phase::sold_out || e.phase == phase::paused)
-    d.effects.emplace_back(send_to<std::variant<vacation::add_listing>>(
-        vacation::derive_id(e.seller), vacation::add_listing{}));
+    d.effects.emplace_back(send_to(vacation::derive_id(e.seller), vacation::add_listing{}));
   const bool starts_ad = !c.is_migrated && e.phase == phase::published && is_ad(e.details, ctx);
   d.events.emplace_back(std::move(e));
   if (starts_ad) start_ad_period(ctx, d);

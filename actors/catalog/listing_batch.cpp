@@ -1,5 +1,6 @@
 #include "actors/catalog/listing_batch.hpp"
 
+#include "actors/catalog/listing.hpp"
 #include "actors/entity/typed_entity.hpp"
 
 namespace resalehub::listing_batch {
@@ -15,7 +16,7 @@ result<decision<event>> decide(const state& s, const command& c, const context&)
   const auto latest = is_newer ? received : s.notice;
   decision<event> d{.events = {updated{.notice = latest, .new_listing = new_listing}}};
   const auto notify = [&](const listing_id& listing) {
-    d.effects.push_back(send_to<std::variant<vacation::notice>>(listing, latest));
+    d.effects.push_back(send_to(listing, latest));
   };
   if (is_newer) std::for_each(s.listings.begin(), s.listings.end(), notify);
   if (new_listing && latest.is_away) notify(*new_listing);

@@ -1,5 +1,6 @@
 #include "actors/catalog/listing_watching.hpp"
 
+#include "actors/catalog/watchers.hpp"
 #include "base/variant.hpp"
 
 namespace resalehub::listing {
@@ -22,13 +23,12 @@ void note_occasions(state& s, const sale_terms& before) {
 namespace {
 
 send send_news(const state& s) {
-  return send_to<std::variant<news>>(watchers_of(s.id),
-                                     news{.version = s.version,
-                                          .is_on_sale = s.phase == phase::published,
-                                          .title = s.details.title.value,
-                                          .price = s.details.price.value,
-                                          .occasions = s.occasions,
-                                          .category = s.details.category.value});
+  return send_to(watchers_of(s.id), news{.version = s.version,
+                                         .is_on_sale = s.phase == phase::published,
+                                         .title = s.details.title.value,
+                                         .price = s.details.price.value,
+                                         .occasions = s.occasions,
+                                         .category = s.details.category.value});
 }
 
 /// Rules out the frequent events of a sale, so that they cause no copy of thousands of `holds`.

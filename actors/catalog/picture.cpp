@@ -360,4 +360,24 @@ RESALEHUB_ENTITY_KIND("picture", .transitions = table.describe(),
                       .indexes = {{"pictures", row_slot::id_text_starts_key},
                                   {"picture_chunks", row_slot::id_in_index_name}})
 
+template <class Count>
+void report_uses(const id_list& before, const id_list& after, std::vector<effect>& effects) {
+  const auto report = [&](const id_list& all, const id_list& except, std::int64_t change) {
+    for (const auto& one : all)
+      if (std::ranges::find(except, one) == except.end())
+        effects.push_back(send_to(one, Count{change}));
+  };
+  report(after, before, +1);
+  report(before, after, -1);
+}
+template void report_uses<count_use>(const id_list&, const id_list&, std::vector<effect>&);
+template void report_uses<count_hidden_use>(const id_list&, const id_list&, std::vector<effect>&);
+template void report_uses<count_private_use>(const id_list&, const id_list&, std::vector<effect>&);
+
+void withdraw_use(const picture_id& id, std::vector<effect>& effects) {
+  report_uses({id}, {}, effects);
+  // After any count of hidden uses, a picture is public only while it has a visible use.
+  effects.push_back(send_to(id, count_hidden_use{0}));
+}
+
 }  // namespace resalehub::picture

@@ -26,7 +26,7 @@ bool is_seller(const context& ctx) {
 send update_batch(const context& ctx, std::uint64_t number, const listing_batch::update& update) {
   const listing_batch::listing_batch_id batch{
       ctx.self.slot, derive_ulid("batch", to_text(ctx.self), std::to_string(number))};
-  return send_to<listing_batch::command>(batch, update);
+  return send_to(batch, update);
 }
 
 notice position_of(const state& s) {

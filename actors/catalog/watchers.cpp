@@ -1,5 +1,6 @@
 #include "actors/catalog/watchers.hpp"
 
+#include "actors/catalog/listing.hpp"
 #include "actors/catalog/wishlist.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -27,8 +28,8 @@ std::string key_of(const context& ctx, std::uint64_t wish) {
 }
 
 send set_watched(const state& s, const context& ctx, bool is_watched) {
-  return send_to<std::variant<listing::set_watched>>(
-      listing_of(ctx), listing::set_watched{.number = s.version + 1, .is_watched = is_watched});
+  return send_to(listing_of(ctx),
+                 listing::set_watched{.number = s.version + 1, .is_watched = is_watched});
 }
 
 result<decision<event>> handle(const state& s, const join& c, const context& ctx) {
@@ -79,7 +80,7 @@ void send_page(const state& s, std::string_view page, const context& ctx, decisi
   index_rows_page rows;
   if (!unpack(page, rows) || rows.empty() || !s.news->is_on_sale) return end_sweep(s, ctx, d);
   for (const auto& [key, value] : rows)
-    d.effects.push_back(send_to<wishlist::command>(
+    d.effects.push_back(send_to_one_of<wishlist::wishlist_id>(
         entity_id_from_text(key.substr(0, key.find('/'))).value(), *s.news, "news"));
   d.events.push_back(page_sent{.continue_after = rows.size() == page_size ? rows.back().first : "",
                                .deliveries = rows.size()});

@@ -63,15 +63,15 @@ result<decision<event>> handle(const state& s, const add& c, const context& ctx)
       .number = s.version,
       .known_version = c.quote.version,
       .lowest_price = c.quote.unit_price.amount};
-  return decision<event>{.events = {added{.owner = owner_of(ctx), .wish = made}},
-                         .reply = {.content = reply_value{made.item}, .created = true},
-                         .effects = {send_to<watchers::command>(
-                             listing::watchers_of(id), watchers::join{made.number},
-                             packed(join_tag{.listing = id, .wish = made.number}))}};
+  return decision<event>{
+      .events = {added{.owner = owner_of(ctx), .wish = made}},
+      .reply = {.content = reply_value{made.item}, .created = true},
+      .effects = {send_to(listing::watchers_of(id), watchers::join{made.number},
+                          packed(join_tag{.listing = id, .wish = made.number}))}};
 }
 
 send leave_watchers(const listing_id& id, std::uint64_t wish) {
-  return send_to<watchers::command>(listing::watchers_of(id), watchers::leave{wish});
+  return send_to(listing::watchers_of(id), watchers::leave{wish});
 }
 
 /// `leave` must not overtake `join`, so a wish that is still joining leaves on the answer.
@@ -129,13 +129,13 @@ result<decision<event>> handle(const state& s, const listing::news& c, const con
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
   const auto tag = decode_any_format<join_tag>(c.tag);
-  std::optional<listing::news> news;
-  if (!tag || !unpack(c.value, news)) return entity_not_found();
+  const auto news = reply_to_sent<watchers::join>(c);
+  if (!tag || !news) return entity_not_found();
   const auto* known = find_wish(s, tag->listing);
   if (known == nullptr || known->number != tag->wish)
     return decision<event>{.effects = {leave_watchers(tag->listing, tag->wish)}};
   decision<event> d{.events = {joined{tag->listing}}};
-  if (news) add_alerts(*known, *news, ctx, d);
+  if (*news) add_alerts(*known, **news, ctx, d);
   return d;
 }
 

@@ -1,5 +1,6 @@
 #include "actors/community/review.hpp"
 
+#include "actors/accounts/user.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -113,7 +114,7 @@ result<decision<event>> handle(const state& s, const submit& c, const context& c
     return problem{code::invalid_transition, "only a received or completed order can be reviewed"};
   const auto counterpart = derive_id(c.details.order_id, c.details.author.id);
   decision<event> d{.reply = {.created = true},
-                    .effects = {send_to<command>(counterpart, report_final{ctx.now})}};
+                    .effects = {send_to(counterpart, report_final{ctx.now})}};
   const auto standing = moderation::submit(content_of(c.details, review_item, c.details.text),
                                            c.screening, {}, d.effects);
   d.events.push_back(
@@ -152,7 +153,7 @@ result<decision<event>> handle(const state& s, const expire& c, const context& c
   if (const auto due = deadline_after_outages(s, ctx); due && due != s.deadline && ctx.now < *due)
     return decision<event>{.effects = {set_timer_at<command>(deadline_timer, *due, c)}};
   return decision<event>{.events = {expired{}},
-                         .effects = {send_to<command>(c.counterpart, report_final{ctx.now})}};
+                         .effects = {send_to(c.counterpart, report_final{ctx.now})}};
 }
 
 result<decision<event>> handle(const state& s, const reply_& c, const context& ctx) {
@@ -234,10 +235,10 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   auto after = s;
   for (const auto& e : made->events) review::apply(after, e);
   if (after.is_public() != s.is_public())
-    made->effects.push_back(send_to<std::variant<count_review>>(
-        after.details.subject.id, count_review{.side = after.details.subject_role,
-                                               .stars = after.details.rating,
-                                               .change = after.is_public() ? 1 : -1}));
+    made->effects.push_back(
+        send_to(after.details.subject.id, count_review{.side = after.details.subject_role,
+                                                       .stars = after.details.rating,
+                                                       .change = after.is_public() ? 1 : -1}));
   return made;
 }
 

@@ -425,4 +425,10 @@ RESALEHUB_ENTITY_KIND("room", .transitions = table.describe(),
                       .personal_data = personal_data_use::exported_view,
                       .indexes = {{"messages", row_slot::id_in_index_name}})
 
+void announce_offer(const context& ctx, const listing_id& listing, const user_id& buyer,
+                    const user_id& seller, std::vector<effect>& effects) {
+  const link_deal link{.listing = listing, .buyer = buyer, .seller = seller, .at = ctx.now};
+  effects.push_back(send_to(derive_id(buyer, listing, ctx.parts), link));
+}
+
 }  // namespace resalehub::room

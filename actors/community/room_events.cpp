@@ -23,7 +23,7 @@ instant updated_at(const state& s) {
 void report_to_room_lists(const std::vector<user_id>& members, const state& after,
                           std::vector<effect>& effects) {
   for (const auto& member : members)
-    effects.push_back(send_to<room_list::command>(
+    effects.push_back(send_to(
         room_list::derive_id(member),
         room_list::update_room{{.updated_at = updated_at(after),
                                 .unread = reading_position_of(after, member).count_unread(),

@@ -50,7 +50,7 @@ result<decision<event>> handle(const state& s, const block& c, const context& ct
   for (const auto& one : s.entries) {
     if (one.summary.partner != c.person) continue;
     affected.rooms.push_back(one.room_id);
-    if (changes) d.effects.push_back(send{.to = one.room_id, .command = affected.command});
+    if (changes) d.effects.push_back(send_to(one.room_id, copy));
   }
   d.reply = {reply_value{affected}};
   return d;
@@ -64,10 +64,9 @@ result<decision<event>> handle(const state& s, const update_room& c, const conte
     return decision<event>{};
   decision<event> d{.events = {room_updated{now}}};
   if (const bool on = has_blocked(s, now.summary.partner); on != now.summary.blocks_partner)
-    d.effects.push_back(send_to<room::command>(
-        now.room_id, room::set_block{.on = on, .list_version = s.version + 1}));
-  if (!is_known && s.standing.number > 0)
-    d.effects.push_back(send_to<command>(now.room_id, s.standing));
+    d.effects.push_back(
+        send_to(now.room_id, room::set_block{.on = on, .list_version = s.version + 1}));
+  if (!is_known && s.standing.number > 0) d.effects.push_back(send_to(now.room_id, s.standing));
   const auto unread_before = is_known ? before->summary.unread : 0;
   const bool was_archived = is_known && before->summary.archived;
   if (now.summary.unread == unread_before && now.summary.archived == was_archived) return d;
@@ -85,7 +84,7 @@ result<decision<event>> handle(const state& s, const standing_notice& c, const c
   decision<event> d;
   if (c.number <= s.standing.number) return d;
   d.events.push_back(c);
-  for (const auto& one : s.entries) d.effects.push_back(send_to<command>(one.room_id, c));
+  for (const auto& one : s.entries) d.effects.push_back(send_to(one.room_id, c));
   return d;
 }
 

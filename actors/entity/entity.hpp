@@ -233,6 +233,37 @@ RESALEHUB_DESCRIBE(answer, bytes, created, version, replayed)
 /// Returns an empty reply, for a command whose reply only some senders need.
 inline reply empty_reply() { return {.content = reply_bytes{}}; }
 
+template <class Command>
+std::string pack_command(const Command& command) {
+  return packed_as<std::variant<Command>>(command);
+}
+template <class... Commands>
+std::string pack_command(const std::variant<Commands...>& command) {
+  return packed(command);
+}
+
+/// Like `send_to`, for a receiver whose kind is known only at run time. All `Ids` must take the
+/// command.
+template <class... Ids, class Command>
+requires(sizeof...(Ids) > 0 && (takes_command<Ids, Command> && ...)) send
+    send_to_one_of(const entity_id& receiver, const Command& command, std::string tag = {}) {
+  return {.to = receiver, .command = pack_command(command), .tag = std::move(tag)};
+}
+/// Compiles only if the receiver's protocol has the command. Include the receiver's header.
+template <std::uint32_t Prefix, class Command>
+requires takes_command<id<Prefix>, Command> send send_to(const id<Prefix>& receiver,
+                                                         const Command& command,
+                                                         std::string tag = {}) {
+  return send_to_one_of<id<Prefix>>(receiver, command, std::move(tag));
+}
+/// Returns the receiver's refusal, or its reply with the type that its protocol names.
+template <class Command, class Reply = typename protocol_of<Command>::template reply_to<Command>>
+result<typename Reply::value_type> reply_to_sent(const receive_answer& answered) {
+  if (answered.refused) return *answered.refused;
+  return Reply::decode(answered.value);
+}
+
+/// Sends to an entity without a protocol, such as those of tests. `Command` is its variant.
 template <class Command, class Alternative>
 send send_to(const entity_id& receiver, const Alternative& command, std::string tag = {}) {
   return {.to = receiver, .command = packed_as<Command>(command), .tag = std::move(tag)};

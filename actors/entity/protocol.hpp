@@ -78,6 +78,21 @@ using query_list = command_list<Groups...>;
 
 struct no_query {};  ///< Stands in for the queries of an entity that has none.
 
+/// Leads from the type of an id to the protocol of its entities: `entity_protocol` defines the
+/// function. A specialisation cannot do that, because protocols are declared in other namespaces.
+template <class Id>
+struct receiver_key {
+#pragma GCC diagnostic push
+#ifndef __clang__
+#pragma GCC diagnostic ignored "-Wnon-template-friend"
+#endif
+  friend auto find_included_protocol(receiver_key);
+#pragma GCC diagnostic pop
+};
+/// It compiles only if the header with the entity's protocol is included.
+template <class Id>
+using protocol_of_id = decltype(find_included_protocol(receiver_key<Id>{}));
+
 /// `View` is the entity as a client sees it, or void.
 template <class Id, class View, class Commands, class Queries = query_list<no_reply<no_query>>>
 struct entity_protocol {
@@ -85,6 +100,7 @@ struct entity_protocol {
   using view_type = View;
   using commands = Commands;
   using queries = Queries;
+  friend auto find_included_protocol(receiver_key<Id>) { return entity_protocol{}; }
 
   template <class Message>
   static constexpr bool is_query =
@@ -105,6 +121,14 @@ template <class T>
 concept has_protocol = requires {
   typename protocol_of<T>;
 };
+
+/// True if the entities with this type of id have the command, or all commands of a variant.
+template <class Id, class Command>
+inline constexpr bool takes_command =
+    boost::mp11::mp_contains<typename protocol_of_id<Id>::commands::messages, Command>::value;
+template <class Id, class... Commands>
+inline constexpr bool takes_command<Id, std::variant<Commands...>> = (takes_command<Id, Commands> &&
+                                                                      ...);
 
 }  // namespace resalehub
 

@@ -1,5 +1,6 @@
 #include "actors/integration/event_log.hpp"
 
+#include "actors/community/inbox.hpp"
 #include "actors/community/notification_rules.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -20,8 +21,6 @@ constexpr auto table = make_state_machine<phase>({
     {phase::active, action<subscribe>, role::saga, phase::active},
     {phase::active, action<unsubscribe>, role::saga, phase::active},
 });
-
-using subscriber_command = std::variant<receive_events>;
 
 user_id account_of(const context& ctx) { return {ctx.self.slot, ctx.self.unique}; }
 
@@ -45,7 +44,8 @@ void forward_events(const state& s, const std::vector<feed_event>& events, decis
     for (const auto& one : events)
       if (matches_event_type(types, one.type)) wanted.events.push_back(one);
     if (wanted.events.empty()) continue;
-    d.effects.push_back(send_to<subscriber_command>(subscriber, wanted, to_text(subscriber)));
+    d.effects.push_back(
+        send_to_one_of<webhook_endpoint::endpoint_id>(subscriber, wanted, to_text(subscriber)));
     ++deliveries;
   }
   if (deliveries > 0 || !s.waiting.empty()) d.events.push_back(forwarded{deliveries});
@@ -58,7 +58,7 @@ void forward_to_inbox(const user_id& account, const std::vector<feed_event>& eve
   for (const auto& one : events)
     if (find_notification_rule(one.type) != nullptr) wanted.events.push_back(one);
   if (wanted.events.empty()) return;
-  d.effects.push_back(send_to<subscriber_command>(messaging::inbox_of(account), wanted));
+  d.effects.push_back(send_to(messaging::inbox_of(account), wanted));
 }
 
 result<decision<event>> handle(const state& s, const append_events& c, const context& ctx) {

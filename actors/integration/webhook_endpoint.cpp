@@ -405,7 +405,7 @@ result<done> carry_out(draft& d, const disable&) {
 
 result<done> carry_out(draft& d, const delete_&) {
   d.add(deleted{});
-  d.add_effect(send_to<event_log::command>(event_log_of(d.s.owner), event_log::unsubscribe{}));
+  d.add_effect(send_to(event_log_of(d.s.owner), event_log::unsubscribe{}));
   return done{};
 }
 
@@ -430,8 +430,7 @@ result<done> handle(draft& d, const create& c) {
                 .request = d.ctx.request,
                 .at = d.ctx.now});
   // The endpoint filters the events itself, so that it sees every `seq`.
-  d.add_effect(
-      send_to<event_log::command>(event_log_of(d.s.owner), event_log::subscribe{}, subscribe_tag));
+  d.add_effect(send_to(event_log_of(d.s.owner), event_log::subscribe{}, subscribe_tag));
   return done{};
 }
 

@@ -1,5 +1,6 @@
 #include "actors/market/market.hpp"
 
+#include "actors/accounting/billing.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/market/invoice_settings.hpp"
@@ -30,8 +31,8 @@ void report_duties(const state& s, const legal_duties& after, const context& ctx
   if (after.seller_report != before.seller_report)
     d.effects.emplace_back(seller_report::announce(after.seller_report, revision, ctx.parts));
   if (after.invoices != before.invoices && (after.invoices.on || before.invoices.on))
-    d.effects.emplace_back(send_to<std::variant<billing::follow_settings>>(
-        billing::derive_id(ctx.parts), billing::follow_settings{revision, after.invoices}));
+    d.effects.emplace_back(
+        send_to(billing::derive_id(ctx.parts), billing::follow_settings{revision, after.invoices}));
 }
 
 result<decision<event>> handle(const state& s, const save& c, const context& ctx) {

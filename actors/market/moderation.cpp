@@ -1,6 +1,7 @@
 #include "actors/market/moderation.hpp"
 
 #include "actors/entity/refusals.hpp"
+#include "actors/staff/moderation_case.hpp"
 
 namespace resalehub::moderation {
 
@@ -17,9 +18,9 @@ standing submit(const content& what, const screening& screened, const standing& 
     after = {.status = is_blocked ? content_status::rejected : content_status::pending,
              .revision = before.revision + 1};
   }
-  effects.push_back(send_to<std::variant<submission>>(
-      case_of(what.entity, what.item),
-      submission{.content = what, .standing = after, .rules = screened.rules}));
+  effects.push_back(
+      send_to(case_of(what.entity, what.item),
+              submission{.content = what, .standing = after, .rules = screened.rules}));
   return after;
 }
 

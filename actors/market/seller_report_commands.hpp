@@ -20,9 +20,6 @@ struct set_duty {
 };
 RESALEHUB_DESCRIBE(set_duty, revision, duty)
 
-inline send announce(const market::seller_report_duty& duty, std::uint64_t revision,
-                     market_parts parts) {
-  return send_to<std::variant<set_duty>>(derive_id(parts), set_duty{revision, duty});
-}
+send announce(const market::seller_report_duty& duty, std::uint64_t revision, market_parts parts);
 
 }  // namespace resalehub::seller_report

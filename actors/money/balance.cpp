@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/accounting/tax_record.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -234,9 +235,9 @@ void add_rating(const state& s, std::span<const yearly_sales::quarter_sales> sol
   rating = yearly_sales::rate(std::move(rating), sold, limits, ctx.now);
   if (rating.years.empty() || s.rating == rating) return;
   d.events.emplace_back(rated{rating});
-  d.effects.emplace_back(send_to<std::variant<tax_record::note_rating>>(
-      tax_record::derive_id(seller_of(ctx.self)),
-      tax_record::note_rating{.number = s.version + d.events.size(), .rating = rating}));
+  d.effects.emplace_back(
+      send_to(tax_record::derive_id(seller_of(ctx.self)),
+              tax_record::note_rating{.number = s.version + d.events.size(), .rating = rating}));
 }
 
 /// The node's copy of the settings may be old, so only `rate_years` turns the duty off.
@@ -419,7 +420,7 @@ result<decision<event>> start_payouts(const state& s, bool ignores_minimum, cons
     const money amount{one.sums.available, one.currency};
     d.events.emplace_back(claimed{.payout = id, .amount = amount});
     ledger::post_payout(d.effects, ctx, ledger::reason::claim, id, seller, amount);
-    d.effects.emplace_back(send_to<payout::command>(
+    d.effects.emplace_back(send_to(
         id, payout::create{
                 .details = {.id = id, .seller_id = seller, .amount = amount, .created_at = ctx.now},
                 .account_ref = s.destination.account_ref,

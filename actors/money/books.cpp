@@ -5,6 +5,7 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/ledger.hpp"
+#include "actors/money/payment.hpp"
 #include "base/bug.hpp"
 
 namespace resalehub::books {
@@ -154,7 +155,7 @@ result<decision<event>> handle(const state& s, const record& c, const context& c
   // The usual cause of a difference is a lost webhook.
   for (const auto& one : c.findings.differences)
     if (one.source_id && payment_id::has_same_kind(*one.source_id))
-      d.effects.emplace_back(send_to<std::variant<psp::refresh>>(*one.source_id, psp::refresh{}));
+      d.effects.emplace_back(send_to(payment_id{*one.source_id}, psp::refresh{}));
   return d;
 }
 

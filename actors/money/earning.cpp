@@ -24,8 +24,8 @@ send report_from_order(const context& ctx, const ledger::sale& sold, order_stage
                       .placed_at = placed_at,
                       .hold_ms = hold};
   auto sent = first_sales && stage == order_stage::received
-                  ? send_to<command>(earned, report_with_hold{latest, *first_sales})
-                  : send_to<command>(earned, latest);
+                  ? send_to(earned, report_with_hold{latest, *first_sales})
+                  : send_to(earned, latest);
   sent.is_idempotent = true;  // only a report with a higher version counts
   return sent;
 }
@@ -138,15 +138,15 @@ decision<event> book_after(state s, std::vector<event> events, const context& ct
   const auto sold = uncounted_sales(s);
   if (sold) d.events.emplace_back(counted{});
   if (s.booked == before.booked && !sold) return d;
-  d.effects.emplace_back(send_to<balance::command>(
-      balance::derive_id(s.latest.seller),
-      balance::book{.order = s.order,
-                    .currency = s.latest.amount.currency,
-                    .change = {.pending = s.booked.pending - before.booked.pending,
-                               .frozen = s.booked.frozen - before.booked.frozen,
-                               .available = s.booked.available - before.booked.available},
-                    .sold = sold},
-      s.booking ? std::to_string(*s.booking) : ""));
+  d.effects.emplace_back(
+      send_to(balance::derive_id(s.latest.seller),
+              balance::book{.order = s.order,
+                            .currency = s.latest.amount.currency,
+                            .change = {.pending = s.booked.pending - before.booked.pending,
+                                       .frozen = s.booked.frozen - before.booked.frozen,
+                                       .available = s.booked.available - before.booked.available},
+                            .sold = sold},
+              s.booking ? std::to_string(*s.booking) : ""));
   return d;
 }
 
@@ -166,10 +166,9 @@ result<decision<event>> handle(const state& s, const report_with_hold& c, const 
   auto d = book_after(s, {e}, ctx);
   // A sale without an earning does not count among the first ones.
   if (!s.available_at && c.latest.amount.amount > 0)
-    d.effects.emplace_back(
-        send_to<balance::command>(balance::derive_id(c.latest.seller),
-                                  balance::count_sale{.order = e.order, .rule = c.first_sales},
-                                  std::string{first_sales_tag}));
+    d.effects.emplace_back(send_to(balance::derive_id(c.latest.seller),
+                                   balance::count_sale{.order = e.order, .rule = c.first_sales},
+                                   std::string{first_sales_tag}));
   return d;
 }
 
@@ -189,16 +188,17 @@ result<decision<event>> handle(const state& s, const count&, const context& ctx)
 }
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
-  if (instant until; c.tag == first_sales_tag && !s.available_at && unpack(c.value, until)) {
+  if (c.tag == first_sales_tag) {
+    const auto until = reply_to_sent<balance::count_sale>(c);
+    if (!until || s.available_at) return decision<event>{};
     const reported timed{.order = s.order,
                          .latest = s.latest,
-                         .available_at = std::max(until, ctx.now) + s.latest.hold_ms};
+                         .available_at = std::max(*until, ctx.now) + s.latest.hold_ms};
     return book_after(s, {timed}, ctx);
   }
-  booking_confirmed e;
-  if (!s.booking || c.tag != std::to_string(*s.booking) || !unpack(c.value, e.payout))
-    return decision<event>{};
-  return book_after(s, {e}, ctx);
+  const auto payout = reply_to_sent<balance::book>(c);
+  if (!s.booking || c.tag != std::to_string(*s.booking) || !payout) return decision<event>{};
+  return book_after(s, {booking_confirmed{*payout}}, ctx);
 }
 
 }  // namespace

@@ -6,6 +6,8 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/money/payment_books.hpp"
 #include "actors/money/payment_reports.hpp"
+#include "actors/trade/checkout.hpp"
+#include "actors/trade/order.hpp"
 #include "base/bug.hpp"
 #include "base/check.hpp"
 
@@ -136,8 +138,8 @@ void flow::send_step(const step& which) {
     auto report = make_order_reports(current_).at(which.number);
     report.version = current_.version;
     if (ctx_.format < 8) report.owed_refunds.reset();
-    decision_.effects.emplace_back(send_to<std::variant<order::report_payment>>(
-        *current_.details.shares[which.number].order, report, packed(which)));
+    decision_.effects.emplace_back(
+        send_to(*current_.details.shares[which.number].order, report, packed(which)));
   }
   if (const auto request = request_for(which))
     decision_.effects.emplace_back(call_port{.port = std::string{psp::port},
@@ -223,8 +225,7 @@ void flow::take_clearing() {
   if (current_.phase != phase::capture_pending || current_.is_clearing) return;
   add_event(clearing_started{});
   const checkout::report_payment report{.outcome = checkout::payment_outcome::clearing};
-  decision_.effects.emplace_back(
-      send_to<std::variant<checkout::report_payment>>(current_.checkout, report));
+  decision_.effects.emplace_back(send_to(current_.checkout, report));
   reply_to_confirm();
 }
 
@@ -448,7 +449,7 @@ void flow::report_to_checkout() {
   if (current_.phase == phase::authorized) report.outcome = outcome::authorized;
   if (current_.phase == phase::captured) report.outcome = outcome::captured;
   const auto to = before_.phase == phase::absent ? checkout_id{ctx_.caller} : current_.checkout;
-  decision_.effects.emplace_back(send_to<std::variant<checkout::report_payment>>(to, report));
+  decision_.effects.emplace_back(send_to(to, report));
 }
 
 void flow::reply_to_confirm() {

@@ -210,14 +210,12 @@ decision<event> advance(const state& before, const event& e, const context& ctx)
   const bool is_account_closed =
       std::holds_alternative<cancelled>(e) && before.phase != phase::failed;
   if (std::holds_alternative<returned>(e) || std::holds_alternative<failed>(e) || is_account_closed)
-    d.effects.emplace_back(
-        send_to<payout_account::command>(payout_account::derive_id(seller), psp::refresh{}));
+    d.effects.emplace_back(send_to(payout_account::derive_id(seller), psp::refresh{}));
   auto change = left_behind(s);
   const auto left_before = left_behind(before);
   for (const auto& one : left_before.amounts) change.add({-one.amount, one.currency});
   if (!change.amounts.empty())
-    d.effects.emplace_back(
-        send_to<balance::command>(balance::derive_id(seller), balance::add_leftovers{change}));
+    d.effects.emplace_back(send_to(balance::derive_id(seller), balance::add_leftovers{change}));
 
   if (std::holds_alternative<paid>(e)) {
     d.effects.emplace_back(refresh_at(ctx.now + return_period));
@@ -228,8 +226,8 @@ decision<event> advance(const state& before, const event& e, const context& ctx)
   } else if (auto call = current_call(s)) {
     d.effects.emplace_back(*std::move(call));
   } else if (is_undone(s) && !s.carried_to) {
-    d.effects.emplace_back(send_to<balance::command>(
-        balance::derive_id(seller), balance::reopen{amount}, std::string{reopen_tag}));
+    d.effects.emplace_back(
+        send_to(balance::derive_id(seller), balance::reopen{amount}, std::string{reopen_tag}));
   }
   return d;
 }
@@ -302,8 +300,7 @@ result<decision<event>> handle(const state& s, const resume&, const context& ctx
   balance::confirm_payout question;
   if (ctx.format >= 8) question.currency = s.details.amount.currency;
   return decision<event>{
-      .effects = {send_to<balance::command>(balance::derive_id(s.details.seller_id), question,
-                                            confirmation_tag(s))}};
+      .effects = {send_to(balance::derive_id(s.details.seller_id), question, confirmation_tag(s))}};
 }
 
 /// Money that is transferred is the seller's already, so only a hold keeps it from the bank.
@@ -317,8 +314,8 @@ decision<event> take_confirmation(const state& s, const receive_answer& c, const
 }
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
-  if (carried e; c.tag == reopen_tag && !s.carried_to && unpack(c.value, e.to))
-    return advance(s, e, ctx);
+  if (c.tag == reopen_tag && !s.carried_to)
+    if (const auto next = reply_to_sent<balance::reopen>(c)) return advance(s, carried{*next}, ctx);
   if (s.waits_until && c.tag == confirmation_tag(s)) return take_confirmation(s, c, ctx);
   decision<event> d;
   if (const auto call = current_call(s); !call || call->tag != c.tag) return d;

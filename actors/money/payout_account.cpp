@@ -101,7 +101,7 @@ void request_read(state& s, decision<event>& d, const context& ctx) {
 }
 
 send report_to_balance(const state& s) {
-  return send_to<balance::command>(
+  return send_to(
       balance::derive_id(s.seller),
       balance::set_destination{{.account_version = s.version,
                                 .account_ref = s.phase == phase::active ? s.account_ref : "",
@@ -161,8 +161,8 @@ void state_reasons(state& s, decision<event>& d, const bank_account::bank_accoun
 void hold_for_new_bank(const state& s, decision<event>& d, const context& ctx) {
   const auto* guards = market::safeguards_in(ctx);
   if (guards == nullptr || !guards->payout_checks) return;
-  d.effects.emplace_back(send_to<balance::command>(balance::derive_id(s.seller),
-                                                   balance::hold{ctx.now + new_bank_hold}));
+  d.effects.emplace_back(
+      send_to(balance::derive_id(s.seller), balance::hold{ctx.now + new_bank_hold}));
 }
 
 /// Lets the seller use a bank account, and reads the account again.
@@ -170,8 +170,7 @@ void admit_bank(state& s, decision<event>& d, const bank_account::bank_account_i
                 const context& ctx) {
   if (!s.banks.empty()) hold_for_new_bank(s, d, ctx);
   record(s, d, bank_added{bank});
-  if (s.standing.is_restricted)
-    d.effects.emplace_back(send_to<bank_account::command>(bank, s.standing));
+  if (s.standing.is_restricted) d.effects.emplace_back(send_to(bank, s.standing));
   if (!s.account_ref.empty()) request_read(s, d, ctx);
 }
 
@@ -182,8 +181,8 @@ void check_report(state& s, decision<event>& d, const payout_port::account_repor
   for (const auto& hash : report.bank_hashes) {
     const auto bank = bank_account::derive_id(hash, ctx.parts);
     if (std::ranges::find(s.banks, bank) != s.banks.end()) continue;
-    d.effects.emplace_back(send_to<bank_account::command>(bank, bank_account::check_seller{},
-                                                          bank_step(s) + to_text(bank)));
+    d.effects.emplace_back(
+        send_to(bank, bank_account::check_seller{}, bank_step(s) + to_text(bank)));
     return;
   }
   end_refusal(s, d);
@@ -281,7 +280,7 @@ result<decision<event>> handle(const state& s, const standing_notice& c, const c
   decision<event> d;
   if (c.number <= s.standing.number) return d;
   d.events = {c};
-  for (const auto& bank : s.banks) d.effects.emplace_back(send_to<bank_account::command>(bank, c));
+  for (const auto& bank : s.banks) d.effects.emplace_back(send_to(bank, c));
   return d;
 }
 

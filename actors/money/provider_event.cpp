@@ -3,6 +3,10 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/money/payment.hpp"
+#include "actors/money/payout.hpp"
+#include "actors/money/payout_account.hpp"
+#include "actors/shipping/shipment.hpp"
 #include "base/bug.hpp"
 
 namespace resalehub::provider_event {
@@ -23,7 +27,8 @@ constexpr const char* deliver_tag = "deliver";
 
 effect first_step(const psp::webhook& hook) {
   if (hook.entity)
-    return send_to<std::variant<psp::refresh>>(*hook.entity, psp::refresh{}, deliver_tag);
+    return send_to_one_of<payment_id, payout_id, payout_account_id, shipment_id>(
+        *hook.entity, psp::refresh{}, deliver_tag);
   return call_port{.port = std::string{psp::port},
                    .key = hook.payment_reference,
                    .request = packed(psp::request{psp::look_up{hook.payment_reference}}),
@@ -46,8 +51,7 @@ decision<event> handle(const state& s, const receive_answer& c, const context& c
   if (s.phase != phase::pending) return {};
   if (!c.refused && c.tag == deliver_tag) return {.events = {delivered{}}};
   if (psp::report report{}; !c.refused && unpack(c.value, report))
-    return {
-        .effects = {send_to<std::variant<psp::report>>(report.payment_id, report, deliver_tag)}};
+    return {.effects = {send_to(report.payment_id, report, deliver_tag)}};
   if (s.failures + 1 >= attempts_max) return {.events = {abandoned{}}};
   return {.events = {postponed{}},
           .effects = {set_timer_at<command>("retry", ctx.now + psp::backoff(s.failures), retry{})}};

@@ -5,6 +5,7 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/shipping/shipment.hpp"
 
 namespace resalehub::sandbox_carrier {
 
@@ -18,7 +19,7 @@ send command_for_call(const std::string& key, const std::string& request) {
         else return shipment_id{};
       },
       wanted.request);
-  return send_to<command>(derive_id(shipment), wanted);
+  return send_to(derive_id(shipment), wanted);
 }
 
 // -- decide ---------------------------------------------------------------------------------------
@@ -38,9 +39,7 @@ constexpr auto table = make_state_machine<phase>({
 
 shipment_id shipment_of(const context& ctx) { return {ctx.self.slot, ctx.self.unique}; }
 
-send webhook_to_shipment(const context& ctx) {
-  return send_to<std::variant<psp::refresh>>(shipment_of(ctx), psp::refresh{});
-}
+send webhook_to_shipment(const context& ctx) { return send_to(shipment_of(ctx), psp::refresh{}); }
 
 decision<event> answer_with(const carrier_port::outcome& outcome, std::vector<event> events = {}) {
   return {.events = std::move(events), .reply = {.content = reply_value{outcome}}};

@@ -5,6 +5,8 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/money/payment.hpp"
+#include "actors/money/provider_event.hpp"
 
 namespace resalehub::sandbox_charge {
 
@@ -308,12 +310,11 @@ class charge_decision {
                             .type = type,
                             .payment_reference = reference};
     made_.effects.insert(made_.effects.end(), is(behaviour::webhooks_thrice) ? 3 : 1,
-                         send_to<std::variant<psp::webhook>>(
-                             psp::inbox_id_of(provider_name, hook, ctx_.parts), hook));
+                         send_to(psp::inbox_id_of(provider_name, hook, ctx_.parts), hook));
   }
 
   void send_report(const psp::report& extra) {
-    made_.effects.emplace_back(send_to<std::variant<psp::report>>(extra.payment_id, extra));
+    made_.effects.emplace_back(send_to(extra.payment_id, extra));
   }
 
   /// A webhook has no state that could mislead the payment, so a wrong report accompanies it.

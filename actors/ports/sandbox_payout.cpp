@@ -4,6 +4,8 @@
 
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/money/payout.hpp"
+#include "actors/money/payout_account.hpp"
 #include "actors/ports/sandbox_statement.hpp"
 
 namespace resalehub::sandbox_bank {
@@ -18,7 +20,7 @@ send command_for_call(const std::string& key, const std::string& request) {
         else return derive_id(one.id);
       },
       wanted.request);
-  return send_to<command>(bank, wanted);
+  return send_to(bank, wanted);
 }
 
 // -- decide ---------------------------------------------------------------------------------------
@@ -65,7 +67,7 @@ bank_status payout_status(behaviour chosen) {
 }
 
 send webhook_about(const entity_id& object) {
-  return send_to<std::variant<psp::refresh>>(object, psp::refresh{});
+  return send_to_one_of<payout_id, payout_account_id>(object, psp::refresh{});
 }
 
 decision<event> answer_with(const payout_port::outcome& outcome, std::vector<event> events = {}) {

@@ -135,9 +135,8 @@ effect schedule_timer(const state& s, instant now) {
 }
 
 send charge_balance(const state& s, std::int64_t cost) {
-  return send_to<balance::command>(balance::derive_id(s.seller),
-                                   balance::charge_advertising{{cost, s.totals.spent.currency}},
-                                   "charge");
+  return send_to(balance::derive_id(s.seller),
+                 balance::charge_advertising{{cost, s.totals.spent.currency}}, "charge");
 }
 
 /// Completes a decision with the change to the `due_phase`, and with the timer.
@@ -247,9 +246,8 @@ decision_result handle(const state& s, const check_schedule&, const context& ctx
 }
 
 decision_result handle(const state& s, const receive_answer& c, const context& ctx) {
-  std::int64_t funds = 0;
-  if (s.phase != phase::active || !unpack(c.value, funds) || funds + s.credit > 0)
-    return decision<event>{};
+  const auto funds = reply_to_sent<balance::charge_advertising>(c);
+  if (s.phase != phase::active || !funds || *funds + s.credit > 0) return decision<event>{};
   return with_due_phase(s, {.events = {paused{.is_out_of_credit = true}}}, ctx);
 }
 

@@ -9,6 +9,7 @@
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/ledger.hpp"
 #include "actors/ports/sandbox_carrier.hpp"
+#include "actors/trade/order.hpp"
 #include "base/bug.hpp"
 #include "base/json.hpp"
 
@@ -347,11 +348,10 @@ void add_effects_of_change(const state& before, shipment_draft& d) {
   ledger::post_label(d.made.effects, d.ctx, {cost_of(s) - cost_of(before), s.details.currency});
   // The order knows that it has asked for a label.
   if (s.phase != before.phase && s.phase != phase::buying) {
-    auto sent = send_to<std::variant<report_shipment>>(
-        s.details.order, report_shipment{.version = s.version,
-                                         .phase = s.phase,
-                                         .carrier = carrier_of(s),
-                                         .tracking_number = tracking_number_of(s)});
+    auto sent = send_to(s.details.order, report_shipment{.version = s.version,
+                                                         .phase = s.phase,
+                                                         .carrier = carrier_of(s),
+                                                         .tracking_number = tracking_number_of(s)});
     sent.is_idempotent = true;
     d.add_effect(std::move(sent));
   }

@@ -26,13 +26,17 @@ constexpr auto table = make_state_machine<phase>({
 
 constexpr const char* expiry_timer = "expire";
 
+template <class Id>
+result<Id> parse_subject(const details& wanted) {
+  if (const auto subject = parse_id<Id>(wanted.subject_id)) return *subject;
+  return invalid_field("/subject_id", code::validation_failed,
+                       "must start with " + Id::kind.text() + "_");
+}
+
 template <class Id, class Command>
 result<send> send_to_subject(const details& wanted, const Command& c) {
-  const auto subject = parse_id<Id>(wanted.subject_id);
-  if (!subject)
-    return invalid_field("/subject_id", code::validation_failed,
-                         "must start with " + Id::kind.text() + "_");
-  return send_to<std::variant<Command>>(*subject, c, "outcome");
+  TRY(subject, parse_subject<Id>(wanted));
+  return send_to(subject, c, "outcome");
 }
 
 dispute::resolve decision_of(const details& wanted) {
@@ -68,9 +72,9 @@ result<send> delivery_of(const details& wanted) {
     case mark_payout_paid: return send_to_subject<payout_id>(wanted, payout::mark_paid{});
     case cancel_payout: return send_to_subject<payout_id>(wanted, payout::cancel{});
     case write_off_debt: {
-      TRY(sent, send_to_subject<user_id>(wanted, balance::write_off{wanted.amount->value}));
-      sent.to = balance::derive_id(user_id{sent.to});
-      return sent;
+      TRY(seller, parse_subject<user_id>(wanted));
+      return send_to(balance::derive_id(seller), balance::write_off{wanted.amount->value},
+                     "outcome");
     }
   }
   fail("every operation has a command");

@@ -19,7 +19,7 @@ constexpr auto table = make_state_machine<phase>({
 constexpr std::string_view case_tag = "case";
 
 send ask_case(const moderation::case_id& id, const moderation_case::await_decision& request) {
-  return send_to<moderation_case::command>(id, request, std::string{case_tag});
+  return send_to(id, request, std::string{case_tag});
 }
 
 bool is_mailed(const std::optional<visitor_mail::contact>& to) { return to && to->gets_receipt; }

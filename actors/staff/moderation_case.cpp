@@ -3,11 +3,17 @@
 #include <algorithm>
 
 #include "actors/accounts/user.hpp"
+#include "actors/catalog/listing.hpp"
+#include "actors/catalog/picture.hpp"
+#include "actors/catalog/question.hpp"
+#include "actors/community/review.hpp"
+#include "actors/community/room.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/market/active_settings.hpp"
 #include "actors/staff/case_reasons.hpp"
+#include "actors/staff/content_notice.hpp"
 #include "actors/staff/rule_matcher.hpp"
 
 namespace resalehub::moderation_case {
@@ -112,7 +118,8 @@ void send_verdict(const state& s, content_status status, decision<event>& d) {
                                   .standing = {.status = status, .revision = s.standing.revision}};
   d.events.push_back(verdict_sent{});
   d.effects.push_back(
-      send_to<std::variant<moderation::verdict>>(s.content.entity, given, "verdict"));
+      send_to_one_of<user_id, listing_id, picture_id, question::question_id, review_id, room_id>(
+          s.content.entity, given, "verdict"));
 }
 
 send suspend_author(const state& s, const decide_& c, const context& ctx) {
@@ -125,7 +132,7 @@ send suspend_author(const state& s, const decide_& c, const context& ctx) {
     change.statement->measure = restriction::measure::account_suspended;
     change.statement->content.reset();
   }
-  return send_to<user::command>(s.content.author, change);
+  return send_to(s.content.author, change);
 }
 
 void impose_restriction(const user_id& author, const restriction::statement& reasons,
@@ -140,7 +147,7 @@ void advance_restriction(const state& s, restriction::phase to,
 }
 
 send answer_notice(const entity_id& notice, report_outcome result) {
-  return send_to<std::variant<notice_decision>>(notice, notice_decision{result});
+  return send_to(notice_id{notice}, notice_decision{result});
 }
 
 void answer_reporters(const state& s, report_outcome result, decision<event>& d) {

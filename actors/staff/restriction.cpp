@@ -1,10 +1,12 @@
 #include "actors/staff/restriction.hpp"
 
+#include "actors/accounting/tax_record.hpp"
 #include "actors/accounts/user_access.hpp"
 #include "actors/community/inbox.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/money/payout_account.hpp"
 
 namespace resalehub::restriction {
 
@@ -49,7 +51,7 @@ send notify_person(const user_id& person, std::string_view step, const mail_valu
   const inbox::post_notice command{{.name = "restriction." + std::string{step},
                                     .values = packed(values),
                                     .link = "/restrictions/" + to_text(ctx.self)}};
-  return send_to<std::variant<inbox::post_notice>>(messaging::inbox_of(person), command);
+  return send_to(messaging::inbox_of(person), command);
 }
 
 send notify_of_statement(const issue& c, const context& ctx) {
@@ -111,14 +113,14 @@ result<decision<event>> handle(const state& s, const appeal& c, const context& c
           advanced{.person = s.person, .to = phase::appealed, .text = c.body.text, .at = ctx.now}}};
   if (s.statement->content)
     d.effects.emplace_back(
-        send_to<moderation_case::command>(s.issuer, moderation_case::appeal{c.body}));
+        send_to_one_of<moderation::case_id>(s.issuer, moderation_case::appeal{c.body}));
   return d;
 }
 
 send lift_at_issuer(const state& s) {
-  if (s.issuer != s.person) return send_to<std::variant<lift>>(s.issuer, lift{});
-  return send_to<std::variant<user::set_standing>>(
-      s.issuer, user::set_standing{.standing = account_standing::good});
+  if (s.issuer != s.person)
+    return send_to_one_of<payout_account_id, tax_record::tax_record_id>(s.issuer, lift{});
+  return send_to(s.person, user::set_standing{.standing = account_standing::good});
 }
 
 result<decision<event>> handle(const state& s, const answer_appeal& c, const context& ctx) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/accounts/user.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
@@ -288,7 +289,7 @@ decision_result start_merge(const state& s, const cart_id& guest_cart, const req
   if (s.merges.size() >= merges_max)
     return problem{code::limit_exceeded, "too many carts are being merged into this one"};
   d.events.push_back(merge_started{.merge = s.version, .waiting = waiting});
-  d.effects.push_back(send_to<command>(guest_cart, hand_over{}, packed(s.version)));
+  d.effects.push_back(send_to(guest_cart, hand_over{}, packed(s.version)));
   return d;
 }
 
@@ -303,7 +304,7 @@ decision_result handle(const state& s, const merge& c, const context& ctx) {
 decision_result handle(const state& s, const user::merge_guest_cart& c, const context& ctx) {
   decision<event> d;
   if (!table.next(s.phase, c, role::saga)) {
-    d.effects.push_back(send_to<std::variant<user::merge_guest_cart>>(s.owner, c));
+    d.effects.push_back(send_to(s.owner, c));
     return d;
   }
   if (s.phase == phase::absent)
@@ -340,15 +341,15 @@ void add_guest_item(state& s, sale_line line, bool is_saved) {
 /// Handles the answer to `hand_over`.
 decision_result handle(const state& s, const receive_answer& c, const context&) {
   std::uint64_t number = 0;
-  items received;
-  check(unpack(c.tag, number) && (c.refused || unpack(c.value, received)),
+  const auto received = c.refused ? result<items>{items{}} : reply_to_sent<hand_over>(c);
+  check(unpack(c.tag, number) && received.ok(),
         "the cart of a guest answers a numbered merge with its items");
   decision<event> d;
   const auto pending = s.merges.find(number);
   if (pending == s.merges.end()) return d;
   state after = s;
-  for (const auto& line : received.lines) add_guest_item(after, line, false);
-  for (const auto& line : received.saved) add_guest_item(after, line, true);
+  for (const auto& line : received->lines) add_guest_item(after, line, false);
+  for (const auto& line : received->saved) add_guest_item(after, line, true);
   d.events.push_back(
       merge_finished{.merge = number,
                      .after = {.lines = std::move(after.lines), .saved = std::move(after.saved)},
@@ -379,8 +380,7 @@ decision_result handle(const state& s, const adopt& c, const context& ctx) {
     line.fees = buyer_fees_in_force(ctx.settings.get(), quote);
     e.last_line_number = std::max(e.last_line_number, line.number);
   }
-  if (!e.is_completed)
-    d.effects.push_back(send_to<std::variant<user::adopt_cart>>(e.owner, user::adopt_cart{e.id}));
+  if (!e.is_completed) d.effects.push_back(send_to(e.owner, user::adopt_cart{e.id}));
   d.events.emplace_back(std::move(e));
   return d;
 }

@@ -6,7 +6,9 @@
 #include "actors/money/payment.hpp"
 #include "actors/trade/cart.hpp"
 #include "actors/trade/checkout_delivery.hpp"
+#include "actors/trade/coupons/coupon.hpp"
 #include "actors/trade/coupons/coupon_uses.hpp"
+#include "actors/trade/offer.hpp"
 #include "actors/trade/order.hpp"
 #include "base/check.hpp"
 
@@ -49,16 +51,22 @@ entity_id counter_of_line(const state& s, const context& ctx, std::uint32_t line
   return counter_of(coupon_limits_of(s.purchase).at(line), s.purchase, ctx.parts);
 }
 
-/// Sends a command to the entity at which a line is reserved: a listing, an offer or the counter of
-/// a coupon. Commands are encoded by name, so all three read it.
-template <class Command>
-send send_for_line(const state& s, const context& ctx, std::uint32_t line, Command c,
+/// Sends a command to the offer or the listing at which an item is reserved.
+send send_for_item(const state& s, const line_item& item, const auto& command, std::string tag) {
+  if (s.purchase.offer) return send_to(*s.purchase.offer, command, std::move(tag));
+  return send_to(item.listing_id, command, std::move(tag));
+}
+
+send send_to_counter(const entity_id& counter, const auto& command, std::string tag) {
+  return send_to_one_of<coupon::coupon_id, coupon_counter::coupon_counter_id>(counter, command,
+                                                                              std::move(tag));
+}
+
+send send_for_line(const state& s, const context& ctx, std::uint32_t line, const auto& command,
                    std::string tag = {}) {
-  entity_id to;
-  if (const auto* item = item_of_line(s, line); !item) to = counter_of_line(s, ctx, line);
-  else if (s.purchase.offer) to = *s.purchase.offer;
-  else to = item->listing_id;
-  return send_to<std::variant<Command>>(to, std::move(c), std::move(tag));
+  if (const auto* item = item_of_line(s, line))
+    return send_for_item(s, *item, command, std::move(tag));
+  return send_to_counter(counter_of_line(s, ctx, line), command, std::move(tag));
 }
 
 send make_hold_effect(const state& s, const context& ctx, const step& which) {
@@ -69,7 +77,7 @@ send make_hold_effect(const state& s, const context& ctx, const step& which) {
                              .buyer = s.purchase.buyer,
                              .limit = limit.uses_max};
     if (const auto claim = budget_claim_of(limit, s.purchase)) use.claim = *claim;
-    return send_for_line(s, ctx, which.number, use, packed(which));
+    return send_to_counter(counter_of_line(s, ctx, which.number), use, packed(which));
   }
   listing::hold stock{.round = which.attempt,
                       .buyer = s.purchase.buyer,
@@ -78,7 +86,7 @@ send make_hold_effect(const state& s, const context& ctx, const step& which) {
                       .delivery = s.purchase.lines.at(which.number - 1).delivery};
   const auto& shipping = s.purchase.line_shipping;
   if (shipping.contains(which.number)) stock.shipping_options = shipping.at(which.number);
-  return send_for_line(s, ctx, which.number, std::move(stock), packed(which));
+  return send_for_item(s, *item, stock, packed(which));
 }
 
 /// Adds to a refusal which listing or coupon it concerns.
@@ -146,7 +154,7 @@ payment::command make_charge_command(const state& s) {
 effect make_step_effect(const state& s, const context& ctx, const step& which) {
   const auto tag = packed(which);
   const auto to_cart = [&](auto command) {
-    return send_to<cart::command>(*s.purchase.cart, std::move(command), tag);
+    return send_to(*s.purchase.cart, std::move(command), tag);
   };
   switch (which.kind) {
     case step_kind::hold: return make_hold_effect(s, ctx, which);
@@ -154,23 +162,20 @@ effect make_step_effect(const state& s, const context& ctx, const step& which) {
       return send_for_line(s, ctx, which.number, listing::release{which.attempt}, tag);
     case step_kind::claim_cart:
       return to_cart(cart::claim{.attempt = which.attempt, .wanted = bought_lines(s)});
-    case step_kind::check_buyer:
-      return send_to<user::command>(s.purchase.buyer, user::check_standing{}, tag);
+    case step_kind::check_buyer: return send_to(s.purchase.buyer, user::check_standing{}, tag);
     case step_kind::complete_cart: return to_cart(cart::complete{bought_lines(s)});
-    case step_kind::charge: return send_to<payment::command>(s.charge->id, make_charge_command(s));
-    case step_kind::cancel_charge:
-      return send_to<payment::command>(s.charge->id, payment::cancel{});
+    case step_kind::charge: return send_to(s.charge->id, make_charge_command(s));
+    case step_kind::cancel_charge: return send_to(s.charge->id, payment::cancel{});
     case step_kind::place_order: {
       const auto& order = s.orders.at(which.number);
-      return send_to<order::command>(order.order_id, make_place_order_command(s, order.seller),
-                                     tag);
+      return send_to(order.order_id, make_place_order_command(s, order.seller), tag);
     }
     case step_kind::close_cart:
-      return send_to<user::command>(s.purchase.buyer, user::close_cart{*s.purchase.cart}, tag);
+      return send_to(s.purchase.buyer, user::close_cart{*s.purchase.cart}, tag);
     case step_kind::take_over:
-      return send_to<command>(
-          s.taken_over.at(which.number),
-          give_way{.buyer = s.purchase.buyer, .reserving_since = s.reserving_since}, tag);
+      return send_to(s.taken_over.at(which.number),
+                     give_way{.buyer = s.purchase.buyer, .reserving_since = s.reserving_since},
+                     tag);
   }
   fail("every kind of step has an effect");
 }
@@ -438,11 +443,10 @@ void saga::drop_payment() {
 }
 
 void saga::on_complete_cart_answer(const step& done, const receive_answer& c) {
-  if (c.refused) return retry_step_later(done, c.refused->code);
-  cart::complete_response response{};
-  if (!unpack(c.value, response)) return retry_step_later(done, code::internal);
+  const auto response = reply_to_sent<cart::complete>(c);
+  if (!response) return retry_step_later(done, response.problem().code);
   add_event(step_finished{done});
-  if (response.emptied) {
+  if (response->emptied) {
     add_event(cart_emptied{});
     add_effect(make_step_effect(current_, ctx_, {.kind = step_kind::close_cart}));
   }
@@ -536,8 +540,7 @@ void saga::release_reserved_stock(release_target next) {
 /// Ends the claim on the cart after a failed payment attempt, so that other checkouts of the cart
 /// can be paid.
 void saga::unclaim_cart(std::uint32_t attempt) {
-  if (current_.purchase.cart)
-    add_effect(send_to<cart::command>(*current_.purchase.cart, cart::unclaim{attempt}));
+  if (current_.purchase.cart) add_effect(send_to(*current_.purchase.cart, cart::unclaim{attempt}));
 }
 
 // -- timers ---------------------------------------------------------------------------------------

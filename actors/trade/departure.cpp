@@ -43,7 +43,7 @@ decision<event> take_page(const state& s, const sweep& position, const index_row
   sweep next{.number = position.number, .round = position.round, .list = position.list};
   for (const auto& [key, value] : rows)
     d.effects.emplace_back(
-        send_to<std::variant<end_trade>>(row_key::id_at_end(key, kind).value(), end_trade{}));
+        send_to_one_of<offer_id, order_id>(row_key::id_at_end(key, kind).value(), end_trade{}));
   if (rows.size() == page_rows_max) {
     // The next page waits for a delivery of this one, so that the outbox stays short.
     next.after = rows.back().first;
@@ -96,5 +96,9 @@ void apply(state& s, const event& e) {
 
 RESALEHUB_ENTITY_KIND("departure", .transitions = table.describe(),
                       .personal_data = personal_data_use::none)
+
+send report(const user_id& person, const report_standing& latest) {
+  return send_to(departure_id{person.slot, person.unique}, latest);
+}
 
 }  // namespace resalehub::departure

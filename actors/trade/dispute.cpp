@@ -400,7 +400,7 @@ void add_effects_of_change(const state& before, const state& s, std::vector<effe
   if (expiry_of(s) != expiry_of(before)) effects.push_back(deadline_timer(s));
   // A late report sends the outcome again. The order ignores that, because it is not disputed then.
   if (has_ended(s) && !s.reported.is_chargeback_open)
-    effects.push_back(send_to<order::command>(s.details.order_id, outcome_for_order(s)));
+    effects.push_back(send_to(s.details.order_id, outcome_for_order(s)));
   for (const auto& side : {s.details.buyer.id, s.details.seller.id})
     effects.push_back(push{.channel = user_channel(side), .type = "dispute.updated", .body = {}});
 }

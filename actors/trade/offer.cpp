@@ -197,8 +197,8 @@ decision_result handle(const state& s, const make& c, const context& ctx) {
       .reply = {.created = true},
       .effects = {expire_at(ctx.now + c.durations.response_ms)}};
   for (const auto& one : items_of(about))
-    d.effects.emplace_back(send_to<std::variant<listing::add_offer>>(
-        one.listing.listing_id, listing::add_offer{.buyer = about.buyer, .made_at = ctx.now}));
+    d.effects.emplace_back(send_to(one.listing.listing_id,
+                                   listing::add_offer{.buyer = about.buyer, .made_at = ctx.now}));
   return d;
 }
 

@@ -53,7 +53,7 @@ namespace {
 
 send send_to_item(const state& s, std::uint32_t position, const listing::reservation_command& c,
                   std::string tag = {}) {
-  return {.to = listing_at(s.subject, position), .command = packed(c), .tag = std::move(tag)};
+  return send_to(listing_at(s.subject, position), c, std::move(tag));
 }
 
 }  // namespace

@@ -121,7 +121,7 @@ refusal handle(draft& d, const open_dispute& c) {
                         .photos = c.photos};
   add_return_to_evidence(d.s, opening);
   offer_return_address(d, c.saved_address);
-  d.made.effects.push_back(send_to<dispute::command>(opening.details.id, opening));
+  d.made.effects.push_back(send_to(opening.details.id, opening));
   d.made.reply = {.content = reply_value{dispute::first_view(opening, d.ctx.caller)},
                   .created = true};
   return d.advance(milestone::disputed);
@@ -276,7 +276,7 @@ void update_claim(draft& d) {
   }
   if (s.claim && s.claim->amount == claim.amount && s.claim->is_open == claim.is_open) return;
   d.add(claim_changed{claim});
-  d.made.effects.push_back(send_to<payment::command>(*s.details.payment, claim));
+  d.made.effects.push_back(send_to(*s.details.payment, claim));
 }
 
 /// Completes a decision from data format 7 on.
@@ -286,8 +286,7 @@ void report_consequences(const state& before, draft& d) {
       requested->earning = earning_after_refunds(d.s);
   update_claim(d);
   if (!d.s.details.discounts.empty() && has_ended_unsent(d.s) && !has_ended_unsent(before))
-    d.made.effects.push_back(send_to<std::variant<checkout::report_cancelled>>(
-        d.s.checkout, checkout::report_cancelled{}));
+    d.made.effects.push_back(send_to(d.s.checkout, checkout::report_cancelled{}));
 }
 
 /// Both sides share the channel of the order, so its messages have no `allowed_actions`.

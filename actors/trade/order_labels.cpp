@@ -91,13 +91,13 @@ void buy_label(draft& d, std::uint32_t number, bool is_paid_by_buyer) {
       link.price = smaller->price;
     }
   }
-  d.add_effect(send_to<std::variant<shipment::buy>>(link.id, wanted));
+  d.add_effect(send_to(link.id, wanted));
   store_label(d, number, link);
 }
 
 void give_up_label(draft& d, std::uint32_t number, label_link link) {
   link.is_given_up = true;
-  d.add_effect(send_to<std::variant<shipment::void_label>>(link.id, shipment::void_label{}));
+  d.add_effect(send_to(link.id, shipment::void_label{}));
   store_label(d, number, link);
 }
 
@@ -136,7 +136,7 @@ void report_receipt(const state& before, draft& d) {
   if (link == nullptr || !link->is_followed || link->reported.phase == shipment::phase::delivered ||
       d.ctx.format < shipment::note_receipt::since_format)
     return;
-  d.add_effect(send_to<std::variant<shipment::note_receipt>>(link->id, shipment::note_receipt{}));
+  d.add_effect(send_to(link->id, shipment::note_receipt{}));
 }
 
 }  // namespace

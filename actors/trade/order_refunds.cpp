@@ -124,7 +124,7 @@ void mark_refunded(draft& d, const quantities& items, bool restock) {
   for (const auto& line : d.s.details.lines)
     if (restock && items.contains(line.number))
       d.made.effects.push_back(
-          send_to<listing::command>(line.item.listing_id, listing::restock{items.at(line.number)}));
+          send_to(line.item.listing_id, listing::restock{items.at(line.number)}));
 }
 
 /// If the buyer gets nothing because the marketplace's coupon has paid for the items, the history
@@ -194,8 +194,7 @@ refusal handle(draft& d, const report_payment& c) {
     d.add(ended_by_chargeback{unrefunded_items(d.s)});
   record_moved_money(d, before);
   if (d.s.phase == phase::disputed)
-    d.made.effects.push_back(
-        send_to<dispute::command>(d.s.disputes.back(), report_for_dispute(d.s)));
+    d.made.effects.push_back(send_to(d.s.disputes.back(), report_for_dispute(d.s)));
   refund_amount(d, unpaid_refunds(d.s), refund_cause::remainder);
   return {};
 }

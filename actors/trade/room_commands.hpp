@@ -29,10 +29,7 @@ struct link_deal {
 RESALEHUB_DESCRIBE(link_deal, listing, buyer, seller, order, at)
 
 /// Shows the deciding offer in the conversation, and moves that to the top of both members' lists.
-inline void announce_offer(const context& ctx, const listing_id& listing, const user_id& buyer,
-                           const user_id& seller, std::vector<effect>& effects) {
-  const link_deal link{.listing = listing, .buyer = buyer, .seller = seller, .at = ctx.now};
-  effects.push_back(send_to<std::variant<link_deal>>(derive_id(buyer, listing, ctx.parts), link));
-}
+void announce_offer(const context& ctx, const listing_id& listing, const user_id& buyer,
+                    const user_id& seller, std::vector<effect>& effects);
 
 }  // namespace resalehub::room

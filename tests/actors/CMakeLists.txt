@@ -27,6 +27,7 @@ resalehub_test(actors
   entity/entity_test.cpp
   entity/protocol_test.cpp
   entity_kinds_test.cpp
+  typed_sends_test.cpp
   integration/consumer_test.cpp
   integration/event_log_test.cpp
   integration/webhook_endpoint_test.cpp

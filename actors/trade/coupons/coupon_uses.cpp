@@ -1,6 +1,7 @@
 #include "actors/trade/coupons/coupon_uses.hpp"
 
 #include <algorithm>
+#include "actors/trade/coupons/coupon.hpp"
 
 namespace resalehub::checkout {
 
@@ -71,8 +72,8 @@ std::vector<effect> give_back_coupons(const state& s, const order_id& cancelled,
       if (limit.code != used.rules.code.value) continue;
       coupon_counter::give_back use;
       if (const auto claim = budget_claim_of(limit, s.purchase)) use.discount = claim->discount;
-      effects.emplace_back(
-          send_to<coupon_counter::command>(counter_of(limit, s.purchase, parts), use));
+      effects.emplace_back(send_to_one_of<coupon::coupon_id, coupon_counter::coupon_counter_id>(
+          counter_of(limit, s.purchase, parts), use));
     }
   }
   return effects;

@@ -84,9 +84,9 @@ refusal handle(draft& d, const adopt& c) {
   const auto& sold = c.past.details;
   TRY_VOID(check_past_order(id, c.past));
   d.add(adopted{.id = id, .past = c.past, .first_version = c.first_version});
-  auto to_seller = send_to<std::variant<earning::list_past_sale>>(
-      earning::derive_id(sold.seller, id),
-      earning::list_past_sale{.seller = sold.seller, .placed_at = sold.placed_at});
+  auto to_seller =
+      send_to(earning::derive_id(sold.seller, id),
+              earning::list_past_sale{.seller = sold.seller, .placed_at = sold.placed_at});
   to_seller.is_idempotent = true;
   d.add_effect(std::move(to_seller));
   d.made.reply.created = true;

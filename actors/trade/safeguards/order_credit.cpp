@@ -52,8 +52,7 @@ bool does_buyer_pay_return(const state& s) {
 }
 
 send draw_on_credit(const user_id& person, const balance::use_credit& use, std::string tag = {}) {
-  return send_to<std::variant<balance::use_credit>>(balance::derive_id(person), use,
-                                                    std::move(tag));
+  return send_to(balance::derive_id(person), use, std::move(tag));
 }
 
 void start_request(draft& d, credit_request request, credit_purpose purpose, std::int64_t price) {
@@ -115,11 +114,11 @@ refusal request_label_credit(draft& d, const command& c, credit_request request)
 }
 
 void send_refund(draft& d, const history_entry& refund, std::int64_t amount) {
-  d.add_effect(send_to<payment::command>(
-      d.s.details.payment.value(),
-      payment::request_refund{.id = refund.refund_id.value(),
-                              .amount = {amount, d.s.details.total.currency},
-                              .reason = std::string{name_of(refund.cause.value())}}));
+  d.add_effect(
+      send_to(d.s.details.payment.value(),
+              payment::request_refund{.id = refund.refund_id.value(),
+                                      .amount = {amount, d.s.details.total.currency},
+                                      .reason = std::string{name_of(refund.cause.value())}}));
 }
 
 /// Sends the unsent refunds, less `missing`, which the oldest ones bear. When the payment reports a
@@ -153,8 +152,7 @@ void charge_seller(const state& before, draft& d, std::int64_t released) {
     balance::charge_postage charge{.shipment = d.s.labels.value().links.rbegin()->second.id,
                                    .cost = change};
     if (released > 0) charge.released_credit = released;
-    d.add_effect(
-        send_to<std::variant<balance::charge_postage>>(balance::derive_id(sold.seller), charge));
+    d.add_effect(send_to(balance::derive_id(sold.seller), charge));
   } else if (released > 0) {
     d.add_effect(
         draw_on_credit(sold.seller, {.purpose = credit_purpose::refund, .amount = -released}));

@@ -22,7 +22,7 @@ struct pressed {};
 using event = std::variant<pressed>;
 RESALEHUB_DESCRIBE(state, version)
 RESALEHUB_DESCRIBE(view, switches, viewer)
-RESALEHUB_PROTOCOL(listing_id, view,
+RESALEHUB_PROTOCOL(id<kind_prefix{"lamp"}.packed>, view,
                    command_list<client_reply<view, press>, no_reply<wear_out>,
                                 internal_reply<std::uint64_t, count, misreply>>,
                    query_list<client_reply<view, read, misread>>)
