@@ -112,7 +112,8 @@ function(share_header headers owner)
   endforeach()
 endfunction()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  share_header(actors/entity/typed_entity.hpp resalehub_entity resalehub_runtime resalehub_cluster)
+  share_header(actors/entity/typed_entity.hpp resalehub_entity
+    resalehub_runtime resalehub_ports resalehub_cluster)
   # At least half of the units of rules and handlers include each of these protocols anyway.
   set(protocols actors/accounts/user.hpp actors/catalog/listing.hpp actors/money/ledger.hpp)
   set(rules_headers
@@ -131,7 +132,7 @@ function(link_first libraries)
     target_link_options(${target} PRIVATE ${libraries})
   endforeach()
 endfunction()
-link_first("base;runtime;entity;storage;routing;server;cluster;search" resalehub)
+link_first("base;runtime;entity;ports;storage;routing;server;cluster;search" resalehub)
 
 # -- tests and benchmarks -----------------------------------------------------------------------------
 add_subdirectory(tests)

@@ -1,4 +1,4 @@
-# How an entity is written, and the interfaces to the outside with their sandboxes.
+# How an entity is written.
 add_library(resalehub_entity STATIC
   entity/caller.cpp
   entity/entity.cpp
@@ -8,15 +8,7 @@ add_library(resalehub_entity STATIC
   entity/row_key.cpp
   entity/state_machine.cpp
   entity/typed_entity.cpp
-  ports/carrier.cpp
   ports/event_rows.cpp
-  ports/messaging.cpp
-  ports/payout.cpp
-  ports/psp.cpp
-  ports/sandbox_carrier.cpp
-  ports/sandbox_outbox.cpp
-  ports/sandbox_payment.cpp
-  ports/sandbox_payout.cpp
 )
 target_link_libraries(resalehub_entity PUBLIC resalehub_base)
 
@@ -52,8 +44,6 @@ add_library(resalehub_runtime STATIC
   runtime/inspection/inspection.cpp
   runtime/partition_map.cpp
   runtime/ports/index_rows_port.cpp
-  runtime/ports/sandbox_ports.cpp
-  runtime/ports/sandbox_statement_port.cpp
   runtime/privacy/erasure_step.cpp
   runtime/privacy/holder_reader.cpp
   runtime/privacy/personal_export.cpp
@@ -67,6 +57,21 @@ add_library(resalehub_runtime STATIC
   runtime/totals/totals_rows.cpp
 )
 target_link_libraries(resalehub_runtime PUBLIC resalehub_entity resalehub_storage caf_core)
+
+# The market's interfaces to the outside, with their sandboxes.
+add_library(resalehub_ports STATIC
+  ports/carrier.cpp
+  ports/messaging.cpp
+  ports/payout.cpp
+  ports/psp.cpp
+  ports/sandbox_carrier.cpp
+  ports/sandbox_outbox.cpp
+  ports/sandbox_payment.cpp
+  ports/sandbox_payout.cpp
+  runtime/ports/sandbox_ports.cpp
+  runtime/ports/sandbox_statement_port.cpp
+)
+target_link_libraries(resalehub_ports PUBLIC resalehub_entity)
 
 # The program contains config/presets/, so that it works without other files.
 foreach(name general clothes bicycles cameras)
@@ -153,6 +158,7 @@ add_library(resalehub_actors STATIC
   market/fees.cpp
   market/field_check.cpp
   market/fields.cpp
+  market/figure_names.cpp
   market/gazetteer.cpp
   market/legal_pages.cpp
   market/market.cpp
@@ -235,5 +241,5 @@ add_library(resalehub_actors STATIC
   verify/totals_checks.cpp
   verify/verifier.cpp
 )
-target_link_libraries(resalehub_actors PUBLIC resalehub_entity)
+target_link_libraries(resalehub_actors PUBLIC resalehub_ports)
 set_target_properties(resalehub_actors PROPERTIES IS_COLD ON)

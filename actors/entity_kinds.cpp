@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 #include <set>
+#include "actors/market/figure_names.hpp"
 
 namespace resalehub {
 

@@ -17,6 +17,7 @@ add_library(resalehub_build_identity STATIC ${identity})
 
 # The subcommands that do not run a node. They are a library, so that tests can link them.
 add_library(resalehub_commands STATIC
+  settings_follower.cpp
   admin_client.cpp
   backup/backup_catalog.cpp
   cert_command.cpp

@@ -24,6 +24,7 @@
 #include "app/health/damage.hpp"
 #include "app/owner_invitation.hpp"
 #include "app/picture_bucket_owner.hpp"
+#include "app/settings_follower.hpp"
 #include "app/start_checks.hpp"
 #include "app/system_ports.hpp"
 #include "app/up_command.hpp"
@@ -42,6 +43,7 @@
 #include "gateway/server/copy_guard.hpp"
 #include "gateway/server/http_server.hpp"
 #include "gateway/server/http_server_settings.hpp"
+#include "search/client.hpp"
 
 namespace resalehub {
 namespace {
@@ -103,6 +105,7 @@ class server {
     bucket_claim_ticker_.reset();
     if (exporter_) exporter_->stop();  // it reads the metrics of the other components
     services_.stop();
+    settings_ticker_.reset();
     if (node_) node_->stop();
   }
 
@@ -139,6 +142,7 @@ class server {
   market::settings_copy settings_{*default_settings_of(options_),
                                   !payment_mode_of(options_).is_none(),
                                   *options_.safeguards_enabled};
+  settings_follower settings_follower_{settings_, pushes_};
   external_services services_{options_, clock_, entropy_, settings_};
   metric_list own_metrics_;
   computed_gauges build_info_{
@@ -152,6 +156,7 @@ class server {
   /// the destructors of coroutines and handlers must not use the node or the gateway.
   std::unique_ptr<loop_group> loops_;
   std::unique_ptr<node> node_;
+  std::optional<ticker> settings_ticker_;
   std::unique_ptr<gateway> gateway_;
   std::unique_ptr<http_server> public_server_;
   std::unique_ptr<http_server> admin_server_;
@@ -207,6 +212,7 @@ void server::stop() {
   pushes_.target = nullptr;
   gateway_->stop();
   services_.stop();
+  settings_ticker_.reset();
   node_->stop();
   loops_->stop();
 }
@@ -233,8 +239,9 @@ result<done> server::start_node() {
           {.clock = &clock_,
            .entropy = &entropy_,
            .storage_keys = storage_keys,
-           .pushes = &pushes_,
+           .pushes = &settings_follower_,
            .settings = &settings_,
+           .index = search::plugin(),
            .kinds = find_entity_kind,
            .index_rules = find_index_rule,
            .external_ports = services_.ports(),
@@ -251,6 +258,9 @@ result<done> server::start_node() {
                },
            .restart = [this] { removal_.request_restart(); }}));
   node_ = std::move(started);
+  settings_ticker_.emplace("settings", settings_follower::tick_interval, [this] {
+    settings_follower_.tick(node_->entities(), clock_.steady_now());
+  });
   monitor_.attach_node(*node_);
   return done{};
 }

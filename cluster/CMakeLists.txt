@@ -60,7 +60,6 @@ add_library(resalehub_cluster STATIC
   node/peer_router_actor.cpp
   node/replica_age.cpp
   node/request_forwarder.cpp
-  node/settings_follower.cpp
   node/slot_receiver.cpp
   node/slot_sender.cpp
   node/stale_reads.cpp
@@ -71,5 +70,5 @@ add_library(resalehub_cluster STATIC
   raft/snapshot_sender.cpp
 )
 target_link_libraries(resalehub_cluster
-  PUBLIC resalehub_runtime resalehub_search resalehub_placement resalehub_network
+  PUBLIC resalehub_runtime resalehub_placement resalehub_network
   PRIVATE resalehub_rust)

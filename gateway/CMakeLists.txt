@@ -95,7 +95,7 @@ add_library(resalehub_routing STATIC
   routing/sign_in_options.cpp
 )
 target_link_libraries(resalehub_routing
-  PUBLIC resalehub_server resalehub_cluster resalehub_actors PRIVATE crypt z)
+  PUBLIC resalehub_server resalehub_cluster resalehub_search PRIVATE crypt z)
 # g++ 12 warns wrongly that operator new and operator delete of Asio's coroutines do not match.
 target_compile_options(resalehub_routing PUBLIC -Wno-mismatched-new-delete)
 

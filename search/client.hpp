@@ -4,7 +4,7 @@
 /// answers with one row that contains its packed `results`. Any thread.
 
 #include "actors/catalog/search.hpp"
-#include "actors/runtime/request.hpp"
+#include "actors/runtime/local_index.hpp"
 
 namespace resalehub::search {
 
@@ -13,10 +13,8 @@ scan make_scan(const request& wanted);
 /// Merges the rows of that scan. `limit` is that of the request.
 result<results> merge_results(const result<std::vector<listed_row>>& rows, std::size_t limit);
 
-/// A scan of this index compares the search index of the node that receives it with its stored
-/// rows, a page at a time. A page is one row: its value is a packed `index_check`, its key the
+/// A page of `verification_index` is one row: its value is a packed `index_check`, its key the
 /// `from` of the next page, or empty.
-inline constexpr std::string_view verification_index = "search/verification";
 struct index_check {
   std::uint64_t listings_checked = 0;
   std::vector<listing_id> differences;  ///< missing, outdated or left over
@@ -33,5 +31,8 @@ class search_port final : public external_port {
  private:
   entity_router& entities_;
 };
+
+/// Returns the search of listings for `node_ports::index`.
+index_plugin plugin();
 
 }  // namespace resalehub::search

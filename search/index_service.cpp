@@ -302,4 +302,28 @@ result<std::vector<listed_row>> index_service::verify_page(const std::string& fr
   return std::vector<listed_row>{{.partition = 0, .key = next, .value = packed(found)}};
 }
 
+void index_service::search_packed(search_part<std::string> part) {
+  request wanted;
+  if (!unpack(part.wanted, wanted))
+    return part.sink->deliver_scan(
+        {part.ticket, problem{code::internal, "the search cannot be read"}});
+  search({.wanted = std::move(wanted),
+          .partitions = std::move(part.partitions),
+          .slots = std::move(part.slots),
+          .deadline = part.deadline,
+          .ticket = part.ticket,
+          .sink = std::move(part.sink),
+          .readable = part.readable});
+}
+
+index_plugin plugin() {
+  const auto make_index = [](const index_ports& ports, std::size_t searches_max) {
+    return std::unique_ptr<local_index>{std::make_unique<index_service>(ports, searches_max)};
+  };
+  const auto make_port = [](entity_router& entities) {
+    return std::unique_ptr<external_port>{std::make_unique<search_port>(entities)};
+  };
+  return {.make_index = make_index, .port_name = port_name, .make_port = make_port};
+}
+
 }  // namespace resalehub::search

@@ -21,30 +21,9 @@
 
 namespace resalehub::search {
 
-struct index_ports {
-  state_store& store;
-  state_reader& worker;  ///< must stop before the service is destroyed
-  const clock_port& clock;
-  /// For each partition: true while this node may answer for it.
-  const std::vector<std::atomic<bool>>& readable;
-  metric_list& metrics;
-  const shared_partition_map& map;
-  const settings_source* settings = nullptr;  ///< null: words are not looked for in fields
-};
+using local_search = search_part<request>;
 
-/// The part of a search that one node answers.
-struct local_search {
-  request wanted;
-  partition_list partitions;
-  std::vector<slot_range> slots;  ///< the slots that each of these partitions must own
-  steady_instant deadline;
-  std::uint64_t ticket;
-  std::shared_ptr<scan_sink> sink;
-  /// If set, replaces `index_ports::readable` for this search.
-  const std::vector<std::atomic<bool>>* readable = nullptr;
-};
-
-class index_service {
+class index_service final : public local_index {
  public:
   /// A search waits this long for changes that the index lacks.
   static constexpr milliseconds lag_wait{500};
@@ -55,11 +34,10 @@ class index_service {
   /// Responds as client.hpp describes, with all changes that were applied before the call, or with
   /// index_building, projection_lagging, shard_unavailable, overloaded or deadline_exceeded.
   void search(local_search part);
-  /// Answers a scan of `verification_index`.
-  void verify(scan page);
-  /// Call this after each round of the applier, and with each tick.
-  void wake();
-  bool is_built() const { return built_percent_ == 100; }
+  void search_packed(search_part<std::string> part) override;
+  void verify(scan page) override;
+  void wake() override;
+  bool is_built() const override { return built_percent_ == 100; }
 
  private:
   struct waiting_search {

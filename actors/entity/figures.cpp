@@ -8,7 +8,6 @@ namespace resalehub {
 namespace {
 
 constexpr std::int64_t figure_day_ms = milliseconds{std::chrono::days{1}}.count();
-constexpr std::size_t currency_letters = 3;
 
 }  // namespace
 
@@ -21,23 +20,6 @@ instant start_of_day_number(day_number day) { return {day * figure_day_ms}; }
 day_number first_day_of_month(day_number day) {
   const std::chrono::year_month_day date{std::chrono::sys_days{std::chrono::days{day}}};
   return day + 1 - static_cast<unsigned>(date.day());
-}
-
-std::string figure_name::key() const {
-  return std::string(1, static_cast<char>(what)).append(currency).append(category);
-}
-
-figure_name figure_name::of_key(std::string_view key) {
-  return {.what = static_cast<figure>(key.front()),
-          .currency = key.substr(1, currency_letters),
-          .category = key.substr(std::min(key.size(), 1 + currency_letters))};
-}
-
-void add_figure(figure_list& figures, instant at, const figure_name& name, std::int64_t amount) {
-  if (amount == 0) return;
-  figures.push_back({day_number_of(at), name.key(), amount});
-  for (const auto& later : later_figures)
-    if (later.what == name.what) figures.back().since_format = later.since_format;
 }
 
 void add_to_sums(figure_sums& sums, const std::string& key, std::int64_t amount) {

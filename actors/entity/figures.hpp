@@ -1,10 +1,9 @@
 #pragma once
-/// The figures of the owner's overview (docs/market/overview.md). An entity derives its figures
+/// Daily sums over all entities, such as the sales of a market. An entity derives its figures
 /// from its state, with a function `void add_figures(const state&, figure_list&)`. The runtime adds
 /// each change of them to the totals of the entity's partition, in the log entry of the decision
 /// (actors/runtime/totals/partition_totals.hpp). Values and pure functions, any thread.
 
-#include <array>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -15,30 +14,8 @@
 
 namespace resalehub {
 
-/// The letters are stored. They are short because every purchase writes some of them.
-enum class figure : char {
-  orders = 'o',
-  sales = 's',
-  fees = 'f',
-  refunds = 'r',
-  refunded_orders = 'R',
-  disputed_orders = 'd',
-  category_sales = 'c',
-  category_orders = 'C',
-  provider_fees = 'p',
-  people = 'u',  ///< this and the following ones have no currency
-  listings = 'l',
-  listings_sold_soon = 't',
-  listings_sold_undated = 'n',
-};
-
-/// The data format that added the totals, with all figures that `later_figures` does not list.
+/// The data format that added the totals.
 inline constexpr std::uint32_t first_figures_format = 7;
-struct later_figure {
-  figure what;
-  std::uint32_t since_format;  ///< a sweep counts it for stored entities after this gate
-};
-inline constexpr std::array<later_figure, 0> later_figures{};
 
 /// The number of days since 1970 in UTC.
 using day_number = std::uint32_t;
@@ -46,29 +23,16 @@ day_number day_number_of(instant at);
 instant start_of_day_number(day_number day);
 day_number first_day_of_month(day_number day);
 
-/// Names one sum of a day.
-struct figure_name {
-  figure what;
-  std::string_view currency = {};  ///< three letters, or empty
-  std::string_view category = {};
-
-  std::string key() const;
-  /// The result refers to `key`, which must not be empty.
-  static figure_name of_key(std::string_view key);
-};
-
 struct counted_figure {
   day_number day;
-  std::string key;  ///< `figure_name::key`
+  std::string key;  ///< names the sum
   std::int64_t amount;
   std::uint32_t since_format = first_figures_format;
   friend bool operator==(const counted_figure&, const counted_figure&) = default;
 };
 using figure_list = std::vector<counted_figure>;
-/// Adds nothing if the amount is 0.
-void add_figure(figure_list& figures, instant at, const figure_name& name, std::int64_t amount);
 
-/// Amounts by `figure_name::key`. None of them is 0.
+/// Amounts by key. None of them is 0.
 using figure_sums = std::map<std::string, std::int64_t>;
 using daily_figures = std::map<day_number, figure_sums>;
 void add_to_sums(figure_sums& sums, const std::string& key, std::int64_t amount);

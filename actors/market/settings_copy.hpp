@@ -1,6 +1,6 @@
 #pragma once
 /// A node's copy of the settings. It starts with the defaults from the options, and then follows
-/// the `market` entity (cluster/node/settings_follower.hpp). Any thread may use it.
+/// the `market` entity (app/settings_follower.hpp). Any thread may use it.
 
 #include <atomic>
 #include <memory>

@@ -4,6 +4,7 @@
 
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/figure_names.hpp"
 #include "actors/money/ledger.hpp"
 #include "actors/money/payment.hpp"
 #include "base/bug.hpp"

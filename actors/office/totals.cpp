@@ -3,6 +3,7 @@
 #include <set>
 
 #include "actors/entity/figures.hpp"
+#include "actors/market/figure_names.hpp"
 
 namespace resalehub {
 

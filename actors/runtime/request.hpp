@@ -124,7 +124,7 @@ struct scan {
   std::uint64_t ticket = 0;
   std::shared_ptr<scan_sink> sink = {};
   std::uint32_t from_node = 0;  ///< the node that forwarded this scan, or 0
-  /// If not empty, the nodes answer from their search indexes instead (search/client.hpp).
+  /// If not empty, the nodes answer from their search indexes instead (local_index.hpp).
   std::string search = {};
   /// Leaves out the partitions that are set aside for chat, so that the scan does not wait for
   /// them.

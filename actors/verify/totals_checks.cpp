@@ -1,6 +1,7 @@
 #include "actors/verify/totals_checks.hpp"
 
 #include "actors/catalog/listing.hpp"
+#include "actors/market/figure_names.hpp"
 #include "actors/money/books.hpp"
 #include "actors/trade/order.hpp"
 

@@ -6,6 +6,7 @@
 
 #include <map>
 
+#include "actors/market/figure_names.hpp"
 #include "actors/verify/comparisons.hpp"
 
 namespace resalehub::verify {

@@ -10,7 +10,6 @@
 #include "base/message_pack.hpp"
 #include "cluster/node/format_gate.hpp"
 #include "cluster/node/peer_router_actor.hpp"
-#include "search/index_service.hpp"
 
 namespace resalehub {
 namespace {
@@ -176,7 +175,7 @@ void controller_actor::read_record() {
 void controller_actor::send_node_report() {
   update_metrics();
   own_report_.stopping = stopping_;
-  own_report_.indexing = !node_.search_index->is_built();
+  own_report_.indexing = !node_.is_index_built();
   own_report_.disk_low =
       !has_disk_space(node_.host, disk_space_level::enough) || node_.counters.damaged != 0;
   own_report_.clock_wrong = !node_.clock.describe_fault().empty();

@@ -19,7 +19,6 @@
 #include "cluster/node/node_settings.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
-#include "cluster/node/settings_follower.hpp"
 #include "cluster/node/ticker.hpp"
 #include "storage/health/directory_marks.hpp"
 
@@ -119,7 +118,9 @@ class real_node final : public node {
   const shared_partition_map& map() const override { return actors_->shared_context().map; }
   push_sink& broadcast() override { return actors_->broadcast(); }
   cluster_admin& admin() override { return *actors_; }
-  bool ready() const override { return actors_->ready() && ports_.settings->is_loaded(); }
+  bool ready() const override {
+    return actors_->ready() && (ports_.settings == nullptr || ports_.settings->is_loaded());
+  }
   std::string describe_outage() const override;
   void stop_replaced_cluster(std::string evidence) override {
     actors_->stop_replaced_cluster(std::move(evidence));
@@ -158,7 +159,6 @@ class real_node final : public node {
   node_options options_;
   node_ports ports_;
   const std::uint64_t process_ = ports_.entropy->next() | 1;  ///< see `link_identity`
-  settings_follower settings_follower_{*ports_.settings, *ports_.pushes};
   std::unique_ptr<data_directory> directory_;
   std::unique_ptr<log_store> log_;
   std::unique_ptr<state_store> state_;
@@ -247,8 +247,6 @@ result<done> real_node::open() {
   links_->start(*actors_);
   start_membership_and_disk_checks();
   start_purges_and_file_checks();
-  tickers_.emplace_back("settings", settings_follower::tick_interval,
-                        [this] { settings_follower_.tick(*actors_, ports_.clock->steady_now()); });
   return done{};
 }
 
@@ -422,7 +420,8 @@ node_actors_ports real_node::actor_ports() {
   ports.log = log_.get();
   ports.state = state_.get();
   ports.node_links = links_.get();
-  ports.watchers = &settings_follower_;
+  ports.watchers = ports_.pushes;
+  ports.index = ports_.index;
   ports.settings = ports_.settings;
   ports.kinds = [kinds = ports_.kinds](kind_prefix prefix) {
     return prefix == controller_kind()->prefix ? controller_kind() : kinds(prefix);

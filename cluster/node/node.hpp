@@ -10,6 +10,7 @@
 #include <memory>
 #include <string>
 
+#include "actors/runtime/local_index.hpp"
 #include "actors/runtime/request.hpp"
 #include "base/ports.hpp"
 #include "cluster/node/cluster_admin.hpp"
@@ -19,20 +20,18 @@
 
 namespace resalehub {
 
-namespace market {
-class settings_copy;
-}
-
 struct node_ports {
   clock_port* clock;
   entropy_port* entropy;
   file_keys storage_keys;
-  push_sink* pushes;                ///< receives all pushes for clients of this node
-  market::settings_copy* settings;  ///< the node keeps it current
+  push_sink* pushes = nullptr;  ///< receives all pushes for clients of this node
+  /// If set, the node is not ready until they are loaded. The program keeps them current.
+  const settings_source* settings = nullptr;
+  index_plugin index = {};
   /// Returns the entity kind with this prefix. The node itself adds the controller's kind.
   std::function<const entity_kind*(kind_prefix)> kinds;
   index_rule_lookup index_rules = nullptr;
-  std::map<std::string, external_port*> external_ports;
+  std::map<std::string, external_port*> external_ports = {};
   /// Lets the thread that starts or stops the node wait. Returns false if it should wait no longer.
   std::function<bool(milliseconds)> pause;
   /// Called with a message for the operator when the node creates a market or upgrades its data,

@@ -13,7 +13,6 @@
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
-#include "search/index_service.hpp"
 
 namespace resalehub {
 namespace {
@@ -119,7 +118,7 @@ void node_actors::tick() {
   const deferred_wakeup together;
   caf::anon_send(context_.peer_router, peer_router_tick{});
   caf::anon_send(context_.controller, controller_tick{});
-  context_.search_index->wake();
+  if (context_.search_index) context_.search_index->wake();
 }
 
 void node_actors::hand_over_leadership(std::shared_ptr<handover_progress> progress) {
@@ -210,7 +209,7 @@ void node_actors::send(request_envelope request) {
 }
 
 void node_actors::list(scan request) {
-  if (request.index == search::verification_index)
+  if (request.index == verification_index && context_.search_index)
     return context_.search_index->verify(std::move(request));
   const bool here =
       request.is_linearizable() &&

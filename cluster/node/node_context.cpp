@@ -12,7 +12,6 @@
 #include "cluster/node/local_list.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/stale_reads.hpp"
-#include "search/index_service.hpp"
 
 namespace resalehub {
 namespace {
@@ -53,7 +52,7 @@ node_context::node_context(const node_actors_options& given_options,
       ports(with_clock(given_ports, clock)),
       sender(*ports.node_links, counters),
       account_events(entities),
-      search_port(std::make_unique<search::search_port>(entities)),
+      search_port(ports.index.make_port ? ports.index.make_port(entities) : nullptr),
       index_rows(entities),
       erasures(entities),
       host{.clock = ports.clock,
@@ -79,7 +78,7 @@ node_context::node_context(const node_actors_options& given_options,
   watch_for_outage(ports.known);
   host.external_ports.emplace(index_rows_port_name, &index_rows);
   host.external_ports.emplace(events_port, &account_events);
-  host.external_ports.emplace(search::port_name, search_port.get());
+  if (search_port) host.external_ports.emplace(ports.index.port_name, search_port.get());
   host.external_ports.emplace(erasure::port, &erasures);
   if (ports.known.map.version > 0) map.update(ports.known.map);
   limits.memory_bytes = options.entities_memory_bytes / options.partitions;
@@ -90,15 +89,15 @@ node_context::~node_context() = default;
 void node_context::start_storage_workers() {
   reader = ports.make_reader(*ports.state);
   if (ports.make_search_worker) search_worker = ports.make_search_worker(*ports.state);
-  search_index = std::make_unique<search::index_service>(
-      search::index_ports{.store = *ports.state,
-                          .worker = search_worker ? *search_worker : *reader,
-                          .clock = *ports.clock,
-                          .readable = readable,
-                          .metrics = counters.all,
-                          .map = map,
-                          .settings = host.settings},
-      limits.pending_requests_max);
+  if (ports.index.make_index)
+    search_index = ports.index.make_index({.store = *ports.state,
+                                           .worker = search_worker ? *search_worker : *reader,
+                                           .clock = *ports.clock,
+                                           .readable = readable,
+                                           .metrics = counters.all,
+                                           .map = map,
+                                           .settings = host.settings},
+                                          limits.pending_requests_max);
   writer = ports.make_writer(*ports.log, [this](std::vector<durable_append_notice> appends) {
     const deferred_wakeup together;
     for (const auto& append : appends)
@@ -109,7 +108,7 @@ void node_context::start_storage_workers() {
                                        const deferred_wakeup together;
                                        for (const auto& notice : notices)
                                          caf::anon_send(partitions[notice.partition], notice);
-                                       search_index->wake();
+                                       if (search_index) search_index->wake();
                                      });
 }
 
@@ -248,12 +247,11 @@ void node_context::read_local_rows(remote_scan request, std::shared_ptr<scan_sin
     for (const auto partition : request.partitions)
       request.slots.push_back(initial_slots_of(partition, map.initial_count()));
   if (!request.search.empty()) {
-    search::request wanted;
-    if (!unpack(request.search, wanted))
+    if (!search_index)
       return sink->deliver_scan(
-          {request.ticket, problem{code::internal, "the search cannot be read"}});
-    return search_index->search(
-        {.wanted = std::move(wanted),
+          {request.ticket, problem{code::internal, "this node has no search index"}});
+    return search_index->search_packed(
+        {.wanted = std::move(request.search),
          .partitions = std::move(request.partitions),
          .slots = std::move(request.slots),
          .deadline = ports.clock->steady_now() + milliseconds{request.remaining_ms},

@@ -17,6 +17,7 @@
 
 #include "actors/runtime/feed/event_scan.hpp"
 #include "actors/runtime/host_ports.hpp"
+#include "actors/runtime/local_index.hpp"
 #include "actors/runtime/ports/index_rows_port.hpp"
 #include "actors/runtime/privacy/erasure_step.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
@@ -33,9 +34,6 @@
 #include "storage/state_reader.hpp"
 
 namespace resalehub {
-namespace search {
-class index_service;
-}
 
 /// Interfaces to the outside for the actors of a node: `node` passes the real clock, disk and
 /// network, the simulator its own. All of it must outlive the actors.
@@ -54,6 +52,7 @@ struct node_actors_ports {
   std::function<std::unique_ptr<log_writer>(log_store&, durable_callback)> make_writer;
   std::function<std::unique_ptr<applier>(state_store&, std::size_t, applied_callback)> make_applier;
   std::function<std::unique_ptr<state_reader>(const state_store&)> make_reader;
+  index_plugin index = {};
   /// Makes the threads of the search index. If it is empty, the index uses those of `make_reader`.
   std::function<std::unique_ptr<state_reader>(const state_store&)> make_search_worker;
   roster known;  ///< the nodes of the cluster, as stored by `save_roster`
@@ -122,6 +121,7 @@ struct node_context {
   /// Lists rows of this node's own replicas (local_list.hpp), or searches them.
   void list_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink);
 
+  bool is_index_built() const { return !search_index || search_index->is_built(); }
   format_report own_format_report() const;
   void report_damage(const std::string& sentence);
   /// Returns true if the node is damaged, and each of its replicas has two other voters, all of
@@ -180,7 +180,7 @@ struct node_context {
   partition_actor_list partitions{partitions_max};
   caf::actor peer_router;
   caf::actor controller;
-  std::unique_ptr<search::index_service> search_index;
+  std::unique_ptr<local_index> search_index;
   std::unique_ptr<state_reader> search_worker;
   std::unique_ptr<log_writer> writer;
   std::unique_ptr<resalehub::applier> state_applier;

@@ -9,7 +9,6 @@
 #include "cluster/node/format_gate.hpp"
 #include "cluster/node/health/other_clusters.hpp"
 #include "cluster/node/partition_actor.hpp"
-#include "search/index_service.hpp"
 
 namespace resalehub {
 namespace {
@@ -312,7 +311,7 @@ void peer_router_actor::announce_leaderships(node_number to) {
 }
 
 bool peer_router_actor::answers_stale_reads(keys::partition_number partition) const {
-  return node_.ages.age_of(partition) && node_.search_index->is_built();
+  return node_.ages.age_of(partition) && node_.is_index_built();
 }
 
 bool peer_router_actor::is_in_own_region(node_number peer) const {

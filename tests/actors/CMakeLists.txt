@@ -109,4 +109,4 @@ resalehub_test(runtime
   ../support/simulated_node.cpp
   ../support/tally.cpp
 )
-target_link_libraries(runtime_test PRIVATE resalehub_simulated_disk resalehub_cluster resalehub_actors)
+target_link_libraries(runtime_test PRIVATE resalehub_simulated_disk resalehub_cluster resalehub_search)

@@ -2,7 +2,6 @@ resalehub_test(cluster
   node/idle_partitions_test.cpp
   node/command_waves_test.cpp
   node/request_forwarder_test.cpp
-  node/settings_follower_test.cpp
   raft/raft_group_test.cpp
   raft/raft_invalid_messages_test.cpp
   raft/raft_membership_test.cpp
@@ -13,7 +12,7 @@ resalehub_test(cluster
   raft/replica_test.cpp
   ../support/simulated_node.cpp
 )
-target_link_libraries(cluster_test PRIVATE resalehub_simulated_disk resalehub_actors)
+target_link_libraries(cluster_test PRIVATE resalehub_simulated_disk resalehub_search)
 
 resalehub_test(placement
   placement/controller_test.cpp

@@ -106,7 +106,7 @@ add_library(resalehub_simulated_cluster STATIC
   workloads/wish_workload.cpp
 )
 target_link_libraries(resalehub_simulated_cluster
-  PUBLIC resalehub_simulation resalehub_simulated_disk resalehub_cluster resalehub_actors)
+  PUBLIC resalehub_simulation resalehub_simulated_disk resalehub_cluster resalehub_search)
 add_executable(simulation runner/broken_variant_runner.cpp)
 target_link_libraries(simulation PRIVATE resalehub_simulation_main resalehub_simulated_cluster)
 

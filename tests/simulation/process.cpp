@@ -7,6 +7,7 @@
 #include "actors/market/presets.hpp"
 #include "actors/runtime/ports/sandbox_ports.hpp"
 #include "base/message_pack.hpp"
+#include "search/client.hpp"
 #include "storage/file_keys.hpp"
 #include "storage/storage_failure.hpp"
 #include "tests/simulation/workloads/broken_picture_port.hpp"
@@ -186,6 +187,7 @@ node_actors_ports process::ports_for(const process_environment& environment) {
   ports.kinds = environment.kinds;
   ports.settings = settings_.get();
   ports.index_rules = find_index_rule;
+  ports.index = search::plugin();
   ports.external_ports = external_ports;
   ports.make_writer = [this](log_store& store, durable_callback durable) {
     auto made = log_checker_.watched(machine_, make_inline_log_writer(store, std::move(durable)));

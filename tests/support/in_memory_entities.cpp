@@ -270,7 +270,7 @@ void in_memory_entities::list(scan request) {
   if (auto first = std::exchange(before_rows, nullptr)) first();
   std::vector<listed_row> found;
   if (!request.search.empty()) found.push_back(search_listings(request.search));
-  if (request.index == search::verification_index)
+  if (request.index == verification_index)
     found.push_back({.value = packed(search::index_check{})});
   for (const auto& [place, row] : rows_)
     if (place.first == request.index && place.second >= request.from &&

@@ -8,6 +8,7 @@
 #include "actors/entity_kinds.hpp"
 #include "base/check.hpp"
 #include "cluster/node/peer_router_actor.hpp"
+#include "search/client.hpp"
 #include "tests/support/manual_reader.hpp"
 
 namespace resalehub::testing {
@@ -155,6 +156,7 @@ struct simulated_node::running_node {
     ports.kinds = node.kinds_;
     ports.settings = node.options_.settings;
     ports.index_rules = find_index_rule;
+    ports.index = search::plugin();
     ports.external_ports = node.external_ports;
     ports.make_writer = [this](log_store& store, durable_callback durable) {
       auto made = make_inline_log_writer(store, std::move(durable));

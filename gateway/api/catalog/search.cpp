@@ -107,7 +107,7 @@ handler_result verify_search_index(request_context& context) {
   constexpr std::size_t differences_max = 1000;
   search::index_check all;
   scan page;
-  page.index = search::verification_index;
+  page.index = verification_index;
   do {
     CO_TRY(rows, co_await context.loop.entities->scan_index(page));
     auto part = unpack_trusted<search::index_check>(rows.front().value,

@@ -1,6 +1,7 @@
 #include "gateway/api/office/overview_sums.hpp"
 
 #include <algorithm>
+#include "actors/market/figure_names.hpp"
 
 namespace resalehub::overview {
 namespace {

@@ -4,6 +4,7 @@
 #include <catch2/catch.hpp>
 
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/figure_names.hpp"
 #include "actors/office/totals.hpp"
 #include "actors/runtime/totals/filled_ranges.hpp"
 #include "tests/support/marketplace_fixture.hpp"

@@ -2,6 +2,7 @@
 #include <set>
 
 #include "actors/integration/event_log.hpp"
+#include "actors/market/figure_names.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/money/payment.hpp"
 #include "actors/money/payout.hpp"

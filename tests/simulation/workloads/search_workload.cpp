@@ -128,7 +128,7 @@ class search_workload final : public client_workload {
 
   void verify_index(machine_number at) {
     scan page;
-    page.index = search::verification_index;
+    page.index = verification_index;
     do {
       const auto rows = rows_of(at, page);
       search::index_check found;

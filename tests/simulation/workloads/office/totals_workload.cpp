@@ -8,6 +8,7 @@
 
 #include <deque>
 
+#include "actors/market/figure_names.hpp"
 #include "actors/market/presets.hpp"
 #include "actors/trade/checkout.hpp"
 #include "actors/trade/order.hpp"

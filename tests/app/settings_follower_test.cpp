@@ -1,4 +1,4 @@
-#include "cluster/node/settings_follower.hpp"
+#include "app/settings_follower.hpp"
 
 #include <catch2/catch.hpp>
 
