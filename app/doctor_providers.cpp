@@ -5,10 +5,10 @@
 #include "base/text.hpp"
 #include "config/carrier_choice.hpp"
 #include "gateway/auth/digest.hpp"
+#include "gateway/providers/carrier_provider.hpp"
 #include "gateway/providers/http_client.hpp"
 #include "gateway/providers/messaging_drivers.hpp"
 #include "gateway/providers/s3_bucket.hpp"
-#include "gateway/providers/sendcloud/provider.hpp"
 #include "gateway/providers/test_mail.hpp"
 
 namespace resalehub {
@@ -107,8 +107,8 @@ void try_providers(const options& set, const std::string& mail_to, const clock_p
   const provider_parts parts{.client = client, .clock = clock, .bank_key = {}, .count_nodes = [] {
                                return 1U;
                              }};
-  if (carrier_of(set) == "sendcloud" && !sendcloud::check_options(set))
-    sendcloud::try_out(set, parts, out);
+  if (const auto carrier = load_carrier_provider(set); carrier && *carrier)
+    (*carrier)->try_out(parts, out);
   const auto provider = load_payment_provider(set);
   if (!provider) return;
   if (!*provider)

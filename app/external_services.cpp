@@ -59,15 +59,15 @@ void external_services::start(entity_router& entities, const cluster_admin& clus
   }
   attach(psp::port, pause_refunds_after_restore(std::move(money_ports.payments), cluster));
   attach(payout_port::name, pause_payouts_after_restore(std::move(money_ports.payouts), cluster));
+  carrier_ = *load_carrier_provider(options_);
   if (carrier_of(options_) == "sandbox") {
     mark_as_sandbox(carrier_port::name);
     attach(carrier_port::name, sandbox_post::make_port(entities));
-  } else if (carrier_of(options_) == "sendcloud") {
-    auto driver = sendcloud::make_driver(
-        options_,
-        {.client = add_client(), .clock = clock_, .bank_key = {}, .count_nodes = count_nodes});
-    sendcloud_ = driver.get();
-    attach(carrier_port::name, std::move(driver));
+  } else if (carrier_) {
+    attach(
+        carrier_port::name,
+        carrier_->start(
+            {.client = add_client(), .clock = clock_, .bank_key = {}, .count_nodes = count_nodes}));
   }
   if (!options_.s3_url->empty()) {
     bucket_ = make_s3_bucket(options_, add_client(), clock_, *options_.limits_request_deadline_ms);
@@ -142,7 +142,7 @@ external_services::~external_services() { stop(); }
 
 void external_services::add_provider_to(gateway_options& settings) const {
   if (carrier_of(options_) != "none") settings.carrier = ports_.at(carrier_port::name).get();
-  if (sendcloud_ != nullptr) settings.carrier_webhooks = sendcloud::make_webhook_reader(options_);
+  if (carrier_) settings.carrier_webhooks = carrier_->webhook_reader();
   if (!provider_) return;
   settings.psp_webhooks = provider_->webhook_reader();
   settings.payment_form = provider_->form();
@@ -156,7 +156,7 @@ std::map<std::string, external_port*> external_services::ports() const {
 
 void external_services::stop() {
   if (provider_) provider_->stop();
-  if (sendcloud_ != nullptr) sendcloud_->stop();
+  if (carrier_) carrier_->stop();
   messaging_.stop();
   for (const auto& client : clients_) client->stop();
 }

@@ -17,9 +17,9 @@
 #include "config/options.hpp"
 #include "gateway/auth/secrets.hpp"
 #include "gateway/providers/async_client.hpp"
+#include "gateway/providers/carrier_provider.hpp"
 #include "gateway/providers/messaging_drivers.hpp"
 #include "gateway/providers/payment_provider.hpp"
-#include "gateway/providers/sendcloud/provider.hpp"
 
 namespace resalehub {
 
@@ -66,7 +66,7 @@ class external_services {
   clock_port& clock_;
   messaging_drivers messaging_;
   std::shared_ptr<payment_provider> provider_;  ///< null for the sandbox
-  sendcloud::driver* sendcloud_ = nullptr;  ///< owned by its port; null if it is not the carrier
+  std::shared_ptr<carrier_provider> carrier_;   ///< null for the sandbox and for none
   std::vector<std::unique_ptr<async_client>> clients_;
   std::unique_ptr<object_bucket> bucket_;
   std::map<std::string_view, std::unique_ptr<port_forwarder>> ports_;

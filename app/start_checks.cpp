@@ -15,10 +15,10 @@
 #include "config/carrier_choice.hpp"
 #include "config/stage.hpp"
 #include "gateway/gateway_settings.hpp"
+#include "gateway/providers/carrier_provider.hpp"
 #include "gateway/providers/messaging_drivers.hpp"
 #include "gateway/providers/otlp_exporter.hpp"
 #include "gateway/providers/payment_provider.hpp"
-#include "gateway/providers/sendcloud/provider.hpp"
 #include "gateway/server/http_server_settings.hpp"
 #include "gateway/server/tls_server_context.hpp"
 #include "storage/health/directory_marks.hpp"
@@ -145,15 +145,16 @@ class start_checker {
   }
 
   void check_carrier() {
-    require(sendcloud::check_options(options_));
+    const auto carrier = load_carrier_provider(options_);
+    if (!carrier) require(std::optional{carrier.problem()});
     const auto payments = payment_mode_of(options_);
     if (carrier_of(options_) == "sandbox" && payments.is_live())
       report_.faults.emplace_back(
           "With live payments, buyers would pay for the sandbox's labels, which no carrier "
           "accepts. Set shipping.carrier to sendcloud or none.");
-    if (carrier_of(options_) == "sendcloud" && !payments.is_live())
-      report_.warnings.emplace_back(
-          "unpaid_labels: Sendcloud charges for each label, but buyers pay no real money");
+    if (carrier && *carrier && !payments.is_live())
+      report_.warnings.emplace_back("unpaid_labels: " + (*carrier)->name() +
+                                    " charges for each label, but buyers pay no real money");
   }
 
   /// Another node may have taken the market live already.

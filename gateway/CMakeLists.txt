@@ -316,7 +316,7 @@ add_library(resalehub_drivers STATIC
   providers/otlp_encoding.cpp
   providers/otlp_exporter.cpp
   providers/s3_bucket.cpp
-  providers/payment_provider.cpp
+  providers/provider_list.cpp
   providers/sandbox_post/label_pdf.cpp
   providers/sandbox_post/port.cpp
   providers/sendcloud/api.cpp

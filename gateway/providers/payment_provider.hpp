@@ -1,7 +1,7 @@
 #pragma once
 /// A provider of payments and payouts as one object: its settings, the drivers of both ports, the
 /// reader of its webhooks, its payment form and its trial. Each provider has a folder here, and a
-/// line in payment_provider.cpp. The drivers store nothing, so any node can repeat any call. Only
+/// line in provider_list.cpp. The drivers store nothing, so any node can repeat any call. Only
 /// main's thread calls these functions.
 
 #include <functional>

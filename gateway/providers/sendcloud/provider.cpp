@@ -9,7 +9,7 @@
 namespace resalehub::sendcloud {
 namespace {
 
-class api_driver final : public driver {
+class api_driver final : public external_port {
  public:
   api_driver(const options& set, const provider_parts& parts) : connection_(set, parts) {}
 
@@ -23,7 +23,7 @@ class api_driver final : public driver {
     std::visit([&](const auto& one) { sendcloud::perform(call, one); }, request);
   }
 
-  void stop() override {
+  void stop() {
     connection_.reads.stop();
     connection_.writes.stop();
   }
@@ -42,9 +42,44 @@ result<carrier_port::outcome> wait_for_outcome(external_port& port,
   return unpack_trusted<carrier_port::outcome>(bytes, "the driver answers with an outcome");
 }
 
+class provider final : public carrier_provider {
+ public:
+  explicit provider(const options& set) : set_(set) {}
+
+  std::string name() const override { return "Sendcloud"; }
+  std::unique_ptr<external_port> start(const provider_parts& parts) override {
+    auto made = std::make_unique<api_driver>(set_, parts);
+    driver_ = made.get();
+    return made;
+  }
+  void stop() override { driver_->stop(); }
+  psp::webhook_reader webhook_reader() const override { return make_webhook_reader(set_); }
+  void try_out(const provider_parts& parts, check_report& out) const override;
+
+ private:
+  const options& set_;
+  api_driver* driver_ = nullptr;
+};
+
+void provider::try_out(const provider_parts& parts, check_report& out) const {
+  api_driver port{set_, parts};
+  // The label does not exist. Wrong keys get the status 401 in place of 404.
+  const auto label = wait_for_outcome(port, carrier_port::read_label{{}, "0/doctor"});
+  out.require(label.ok(), "Sendcloud: the keys",
+              label ? ""
+                    : label.problem().detail +
+                          ". Check sendcloud.public_key, sendcloud.secret and the firewall.");
+  if (!label) return;
+  const auto points =
+      wait_for_outcome(port, carrier_port::find_pickup_points{"NL", "5611 EM", "Eindhoven"});
+  out.recommend(points && std::holds_alternative<carrier_port::pickup_points>(*points),
+                "Sendcloud: pick-up points",
+                "Turn on service points and their carriers in the settings of the integration.");
+}
+
 }  // namespace
 
-std::optional<problem> check_options(const options& set) {
+result<std::shared_ptr<carrier_provider>> load_provider(const options& set) {
   std::string faults;
   const auto require = [&](bool holds, const std::string& text) {
     if (!holds) faults += (faults.empty() ? "" : "\n") + text;
@@ -59,12 +94,8 @@ std::optional<problem> check_options(const options& set) {
     require(((*url)->starts_with("https://") || (*url)->starts_with("http://")) &&
                 !(*url)->ends_with('/'),
             std::string{url->name()} + " must be a URL without a slash at its end");
-  if (faults.empty()) return std::nullopt;
-  return problem{code::validation_failed, std::move(faults)};
-}
-
-std::unique_ptr<driver> make_driver(const options& set, const provider_parts& parts) {
-  return std::make_unique<api_driver>(set, parts);
+  if (!faults.empty()) return problem{code::validation_failed, std::move(faults)};
+  return std::shared_ptr<carrier_provider>{is_chosen ? std::make_shared<provider>(set) : nullptr};
 }
 
 psp::webhook_reader make_webhook_reader(const options& set) {
@@ -85,22 +116,6 @@ psp::webhook_reader make_webhook_reader(const options& set) {
     return hook;
   };
   return {.provider = "sendcloud", .signature_header = "sendcloud-signature", .read = read};
-}
-
-void try_out(const options& set, const provider_parts& parts, check_report& out) {
-  api_driver port{set, parts};
-  // The label does not exist. Wrong keys get the status 401 in place of 404.
-  const auto label = wait_for_outcome(port, carrier_port::read_label{{}, "0/doctor"});
-  out.require(label.ok(), "Sendcloud: the keys",
-              label ? ""
-                    : label.problem().detail +
-                          ". Check sendcloud.public_key, sendcloud.secret and the firewall.");
-  if (!label) return;
-  const auto points =
-      wait_for_outcome(port, carrier_port::find_pickup_points{"NL", "5611 EM", "Eindhoven"});
-  out.recommend(points && std::holds_alternative<carrier_port::pickup_points>(*points),
-                "Sendcloud: pick-up points",
-                "Turn on service points and their carriers in the settings of the integration.");
 }
 
 }  // namespace resalehub::sendcloud

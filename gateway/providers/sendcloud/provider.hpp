@@ -6,23 +6,11 @@
 
 #include <memory>
 
-#include "gateway/providers/payment_provider.hpp"
+#include "gateway/providers/carrier_provider.hpp"
 
 namespace resalehub::sendcloud {
 
-/// The detail of the problem has a line for each fault, and contains no key.
-std::optional<problem> check_options(const options& set);
-
-class driver : public external_port {
- public:
-  /// Fails the calls that wait for the rate limit. The client ends the others.
-  virtual void stop() = 0;
-};
-std::unique_ptr<driver> make_driver(const options& set, const provider_parts& parts);
-
+result<std::shared_ptr<carrier_provider>> load_provider(const options& set);
 psp::webhook_reader make_webhook_reader(const options& set);
-
-/// Checks the account with requests that buy nothing, and blocks until that is done.
-void try_out(const options& set, const provider_parts& parts, check_report& out);
 
 }  // namespace resalehub::sendcloud
