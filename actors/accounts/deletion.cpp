@@ -10,6 +10,7 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/ports/erasure.hpp"
+#include "base/backoff.hpp"
 
 namespace resalehub::deletion {
 namespace {
@@ -56,7 +57,8 @@ decision<event> start_erasure(milliseconds quiet_ms, const context& ctx) {
 /// grow to about four hours, because open money can keep a deletion waiting for weeks.
 decision<event> end_round(const state& s, const erasure::step& last, const context& ctx) {
   const bool is_clean = !last.has_found_work && s.rounds > 0;
-  milliseconds pause{is_clean ? 0 : std::int64_t{100} << std::min(s.rounds, 17u)};
+  constexpr backoff pauses{milliseconds{100}, milliseconds{100 << 17}};
+  auto pause = is_clean ? milliseconds{0} : pauses.after(s.rounds);
   if (s.rounds == 0) pause = s.quiet_ms;
   decision<event> d{.events = {round_ended{is_clean}}, .effects = {proceed_at(ctx.now + pause)}};
   if (is_clean && last.kept_until && last.kept_until != s.kept_until)

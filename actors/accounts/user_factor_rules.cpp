@@ -6,15 +6,15 @@
 #include "actors/accounts/staff_alert_rules.hpp"
 #include "actors/accounts/user_sign_in_rules.hpp"
 #include "actors/entity/refusals.hpp"
+#include "base/backoff.hpp"
 
 namespace resalehub::user {
 namespace {
 
 instant next_try_at(const authenticator_app& app) {
   if (app.failures < app_failures_without_wait) return {};
-  constexpr std::uint32_t doublings_max = 20;
-  const auto doublings = std::min(app.failures - app_failures_without_wait, doublings_max);
-  return app.failed_at + std::min(app_first_wait * (std::int64_t{1} << doublings), app_wait_max);
+  return app.failed_at +
+         backoff{app_first_wait, app_wait_max}.after(app.failures - app_failures_without_wait);
 }
 
 bool is_unused(const authenticator_app& app, const app_code& entered) {

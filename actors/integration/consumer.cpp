@@ -7,6 +7,7 @@
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "base/backoff.hpp"
 
 namespace resalehub::consumer {
 
@@ -122,10 +123,9 @@ void decide_failure(const state& s, const failure& failed, instant now,
     events.push_back(dead_lettered{{.failure = failed, .failed_at = now, .is_redriven = false}});
     events.push_back(acknowledged{.partition = failed.partition, .position = failed.seq});
   } else {
-    const auto backoff =
-        std::min(backoff_max, s.definition.backoff_ms * (1 << std::min(earlier, 20u)));
+    const auto pause = backoff{s.definition.backoff_ms, backoff_max}.after(earlier);
     events.push_back(acknowledged{.partition = failed.partition, .position = failed.seq - 1});
-    events.push_back(retry_scheduled{.partition = failed.partition, .at = now + backoff});
+    events.push_back(retry_scheduled{.partition = failed.partition, .at = now + pause});
   }
 }
 

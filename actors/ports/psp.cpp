@@ -1,6 +1,7 @@
 #include "actors/ports/psp.hpp"
 
 #include <algorithm>
+#include "base/backoff.hpp"
 
 namespace resalehub::psp {
 
@@ -33,7 +34,7 @@ std::optional<problem> check_payment_method(std::string_view method) {
 }
 
 milliseconds backoff(std::uint32_t repeats) {
-  return milliseconds{std::min(2000 << std::min(repeats, 11U), 3'600'000)};
+  return resalehub::backoff{std::chrono::seconds{2}, std::chrono::hours{1}}.after(repeats);
 }
 
 }  // namespace resalehub::psp

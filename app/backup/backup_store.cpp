@@ -4,6 +4,7 @@
 #include <future>
 
 #include "app/stop_signals.hpp"
+#include "base/backoff.hpp"
 #include "gateway/auth/digest.hpp"
 #include "storage/data_directory.hpp"
 
@@ -148,7 +149,8 @@ result<done> backup_store::list_bucket(const std::string& prefix,
 result<std::string> backup_store::call_bucket(
     const std::function<void(object_bucket::callback)>& call) {
   const auto deadline = clock_->steady_now() + retry_for_;
-  for (auto wait = bucket_retry_first;; wait = std::min(2 * wait, bucket_retry_max)) {
+  constexpr backoff waits{bucket_retry_first, bucket_retry_max};
+  for (auto wait = waits.first;; wait = waits.next(wait)) {
     const auto response = std::make_shared<std::promise<result<std::string>>>();
     auto future = response->get_future();
     call([response](result<std::string> outcome) { response->set_value(std::move(outcome)); });

@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "app/market_import/attachments.hpp"
+#include "base/backoff.hpp"
 #include "base/format_codec.hpp"
 
 namespace resalehub::market_import {
@@ -140,7 +141,8 @@ class batch_pipeline::sender {
       return why;
     if (backoff_ == batch_backoff_min) progress_.write("trying again: " + why.detail + "\n");
     if (has_node_failed || backoff_ == batch_backoff_max) node_ = (node_ + 1) % nodes_.size();
-    return pause(std::exchange(backoff_, std::min(2 * backoff_, batch_backoff_max)));
+    return pause(
+        std::exchange(backoff_, backoff{batch_backoff_min, batch_backoff_max}.next(backoff_)));
   }
 
   result<done> pause(milliseconds time) const {

@@ -4,6 +4,7 @@
 #include <future>
 #include <utility>
 
+#include "base/backoff.hpp"
 #include "base/message_pack.hpp"
 
 namespace resalehub {
@@ -82,7 +83,8 @@ result<join_response> join_cluster(tls_links& links, const std::vector<std::stri
                                    const std::function<bool(milliseconds)>& pause,
                                    const std::function<void(const std::string&)>& notify_operator) {
   std::string last_reason;
-  for (auto wait = retry_first;; wait = std::min(2 * wait, retry_max)) {
+  constexpr backoff waits{retry_first, retry_max};
+  for (auto wait = waits.first;; wait = waits.next(wait)) {
     auto response = request_join(links, addresses, request, pause);
     if (response && response->replaces != 0) {
       request.replaces = response->replaces;

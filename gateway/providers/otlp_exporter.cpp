@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/entity_kinds.hpp"
+#include "base/backoff.hpp"
 #include "base/log.hpp"
 #include "base/message_pack_json.hpp"
 #include "base/this_thread.hpp"
@@ -211,7 +212,7 @@ milliseconds otlp_exporter::export_spans() {
 
 /// The random part keeps the nodes from retrying at the same time.
 milliseconds otlp_exporter::next_backoff() {
-  backoff_ = std::min(2 * std::max(backoff_, *options_.otlp_traces_ms), export_backoff_max);
+  backoff_ = backoff{2 * *options_.otlp_traces_ms, export_backoff_max}.next(backoff_);
   return backoff_ - backoff_ * static_cast<std::int64_t>(entropy_.next() % 50) / 100;
 }
 

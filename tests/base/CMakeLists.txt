@@ -1,4 +1,5 @@
 resalehub_test(base
+  backoff_test.cpp
   bounded_test.cpp
   compact_form_test.cpp
   described_test.cpp

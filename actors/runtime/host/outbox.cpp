@@ -9,6 +9,7 @@
 #include "actors/runtime/host/commit_rows.hpp"
 #include "actors/runtime/row_slots.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
+#include "base/backoff.hpp"
 #include "base/bug.hpp"
 #include "base/check.hpp"
 #include "storage/keys.hpp"
@@ -28,11 +29,6 @@ class partition_response_sink final : public response_sink {
  private:
   caf::actor_addr partition_;
 };
-
-milliseconds delivery_retry_delay(const host_limits& limits, int attempts) {
-  const auto factor = std::int64_t{1} << std::min(attempts, 20);
-  return std::min(limits.retry_max, limits.retry_min * factor);
-}
 
 }  // namespace
 
@@ -171,7 +167,8 @@ bool outbox::is_retryable(const problem& why) {
 void outbox::retry_later(const std::string& key, steady_instant now) {
   auto entry = items_.find(key);
   if (entry == items_.end()) return;
-  retries_.emplace(now + delivery_retry_delay(limits_, entry->second.attempts++), key);
+  const backoff pauses{limits_.retry_min, limits_.retry_max};
+  retries_.emplace(now + pauses.after(entry->second.attempts++), key);
   count(ports_.metrics, &runtime_metrics::retries);
 }
 

@@ -7,6 +7,7 @@
 #include "actors/money/payment.hpp"
 #include "actors/money/payout.hpp"
 #include "actors/shipping/shipment.hpp"
+#include "base/backoff.hpp"
 #include "base/log.hpp"
 
 namespace resalehub {
@@ -63,7 +64,8 @@ task<result<books::view>> compare_books(loop_state& loop, books::start start) {
   const auto end = shared.ports.clock.steady_now() + statement_wait_max;
   boost::asio::steady_timer timer{loop.executor};
   const books::read_progress read_progress;
-  for (milliseconds pause{5};; pause = std::min(2 * pause, statement_poll_max)) {
+  constexpr backoff pauses{milliseconds{5}, statement_poll_max};
+  for (auto pause = pauses.first;; pause = pauses.next(pause)) {
     CO_TRY(progress, co_await call_books(loop, read_progress));
     if (progress.phase == books::phase::idle && progress.failure)
       co_return problem{code::provider_error, *progress.failure};
