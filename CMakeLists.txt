@@ -115,7 +115,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   share_header(actors/entity/typed_entity.hpp resalehub_entity
     resalehub_runtime resalehub_ports resalehub_cluster)
   # At least half of the units of rules and handlers include each of these protocols anyway.
-  set(protocols actors/accounts/user.hpp actors/catalog/listing.hpp actors/money/ledger.hpp)
+  set(protocols actors/accounts/user/user.hpp actors/catalog/listing/listing.hpp actors/money/ledger.hpp)
   set(rules_headers
     actors/entity/typed_entity.hpp ${protocols} actors/money/balance.hpp actors/money/payment.hpp)
   share_header("${rules_headers}" resalehub_actors resalehub_placement)
@@ -146,7 +146,7 @@ link_first("base;runtime;entity;storage;cluster;search;placement;actors"
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   share_header("catch2/catch.hpp;actors/entity/typed_entity.hpp" runtime_test
     cluster_test placement_test kit_test fault_matrix_test simulated_cluster_test)
-  share_header("tests/support/every_entity.hpp;${rules_headers};actors/trade/order.hpp" actors_test)
+  share_header("tests/support/every_entity.hpp;${rules_headers};actors/trade/order/order.hpp" actors_test)
   share_header("catch2/catch.hpp;tests/support/gateway_fixture.hpp" gateway_test)
   foreach(target IN ITEMS simulation_breakable resalehub_simulated_cluster resalehub_kit)
     target_precompile_headers(${target} REUSE_FROM resalehub_actors)

@@ -64,12 +64,12 @@ add_library(resalehub_ports STATIC
   ports/messaging.cpp
   ports/payout.cpp
   ports/psp.cpp
-  ports/sandbox_carrier.cpp
-  ports/sandbox_outbox.cpp
-  ports/sandbox_payment.cpp
-  ports/sandbox_payout.cpp
-  runtime/ports/sandbox_ports.cpp
-  runtime/ports/sandbox_statement_port.cpp
+  sandbox/sandbox_carrier.cpp
+  sandbox/sandbox_outbox.cpp
+  sandbox/sandbox_payment.cpp
+  sandbox/sandbox_payout.cpp
+  sandbox/sandbox_ports.cpp
+  sandbox/sandbox_statement_port.cpp
 )
 target_link_libraries(resalehub_ports PUBLIC resalehub_entity)
 
@@ -113,28 +113,28 @@ add_library(resalehub_actors STATIC
   accounts/one_time_code.cpp
   accounts/quota.cpp
   accounts/staff_alert.cpp
-  accounts/user.cpp
-  accounts/user_access_rules.cpp
-  accounts/user_address.cpp
-  accounts/user_adoption.cpp
-  accounts/user_factor_rules.cpp
-  accounts/user_name.cpp
-  accounts/user_queries.cpp
-  accounts/user_seller.cpp
-  accounts/user_sign_in_rules.cpp
+  accounts/user/user.cpp
+  accounts/user/user_access_rules.cpp
+  accounts/user/user_address.cpp
+  accounts/user/user_adoption.cpp
+  accounts/user/user_factor_rules.cpp
+  accounts/user/user_name.cpp
+  accounts/user/user_queries.cpp
+  accounts/user/user_seller.cpp
+  accounts/user/user_sign_in_rules.cpp
   catalog/delivery_ways.cpp
   catalog/import_job.cpp
-  catalog/listing.cpp
-  catalog/listing_adoption.cpp
-  catalog/listing_ads.cpp
-  catalog/listing_batch.cpp
-  catalog/listing_check.cpp
-  catalog/listing_delivery.cpp
-  catalog/listing_editions.cpp
-  catalog/listing_events.cpp
-  catalog/listing_import.cpp
-  catalog/listing_review.cpp
-  catalog/listing_watching.cpp
+  catalog/listing/listing.cpp
+  catalog/listing/listing_adoption.cpp
+  catalog/listing/listing_ads.cpp
+  catalog/listing/listing_batch.cpp
+  catalog/listing/listing_check.cpp
+  catalog/listing/listing_delivery.cpp
+  catalog/listing/listing_editions.cpp
+  catalog/listing/listing_events.cpp
+  catalog/listing/listing_import.cpp
+  catalog/listing/listing_review.cpp
+  catalog/listing/listing_watching.cpp
   catalog/picture.cpp
   catalog/question.cpp
   catalog/saved_searches.cpp
@@ -203,36 +203,36 @@ add_library(resalehub_actors STATIC
   staff/rule_matcher.cpp
   trade/bundle_discount.cpp
   trade/cart.cpp
-  trade/checkout.cpp
-  trade/checkout_delivery.cpp
-  trade/checkout_saga.cpp
+  trade/checkout/checkout.cpp
+  trade/checkout/checkout_delivery.cpp
+  trade/checkout/checkout_saga.cpp
   trade/coupons/coupon.cpp
   trade/coupons/coupon_counter.cpp
   trade/coupons/coupon_uses.cpp
   trade/departure.cpp
-  trade/dispute.cpp
+  trade/dispute/dispute.cpp
   trade/fee_preview.cpp
-  trade/history/checkout_adoption.cpp
-  trade/history/order_adoption.cpp
-  trade/history/past_lines.cpp
-  trade/offer.cpp
-  trade/offer_items.cpp
-  trade/order.cpp
-  trade/order_amounts.cpp
-  trade/order_events.cpp
-  trade/order_labels.cpp
-  trade/order_refunds.cpp
-  trade/order_returns.cpp
-  trade/order_shares.cpp
-  trade/order_table.cpp
-  trade/order_view.cpp
+  trade/checkout/checkout_adoption.cpp
+  trade/order/order_adoption.cpp
+  trade/past_lines.cpp
+  trade/offer/offer.cpp
+  trade/offer/offer_items.cpp
+  trade/order/order.cpp
+  trade/order/order_amounts.cpp
+  trade/order/order_events.cpp
+  trade/order/order_labels.cpp
+  trade/order/order_refunds.cpp
+  trade/order/order_returns.cpp
+  trade/order/order_shares.cpp
+  trade/order/order_table.cpp
+  trade/order/order_view.cpp
   trade/pricing.cpp
-  trade/safeguards/bundle_recount.cpp
-  trade/safeguards/order_credit.cpp
+  trade/order/bundle_recount.cpp
+  trade/order/order_credit.cpp
   trade/sale_line.cpp
   trade/sale_terms.cpp
-  trade/tracking_links.cpp
-  trade/sellers/withdrawal.cpp
+  trade/order/tracking_links.cpp
+  trade/order/withdrawal.cpp
   verify/comparisons.cpp
   verify/external_sort.cpp
   verify/invariants.cpp

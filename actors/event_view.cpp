@@ -2,7 +2,7 @@
 #include "actors/integration/event_view.hpp"
 
 #include "actors/entity_kinds.hpp"
-#include "base/message_pack_json.hpp"
+#include "base/encoding/message_pack_json.hpp"
 
 namespace resalehub {
 

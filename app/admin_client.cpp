@@ -1,7 +1,7 @@
 #include "app/admin_client.hpp"
 
-#include "actors/accounts/user.hpp"
-#include "base/json.hpp"
+#include "actors/accounts/user/user.hpp"
+#include "base/encoding/json.hpp"
 #include "gateway/routing/parameters.hpp"
 
 namespace resalehub {

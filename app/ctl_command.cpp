@@ -12,7 +12,7 @@
 #include "app/ctl_top.hpp"
 #include "app/local_cluster.hpp"
 #include "app/market_file.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub {
 namespace {

@@ -8,7 +8,7 @@
 #include "actors/ports/picture_download.hpp"
 #include "actors/ports/psp.hpp"
 #include "actors/ports/webhook.hpp"
-#include "actors/runtime/ports/sandbox_ports.hpp"
+#include "actors/sandbox/sandbox_ports.hpp"
 #include "app/backup/money_pause.hpp"
 #include "config/carrier_choice.hpp"
 #include "gateway/gateway.hpp"

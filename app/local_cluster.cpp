@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "base/described.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "cluster/network/certificates.hpp"
 
 namespace resalehub {

@@ -7,7 +7,7 @@
 
 #include "actors/market/settings_check.hpp"
 #include "app/console.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "base/text.hpp"
 #include "gateway/api/catalog/imports/text_encoding.hpp"
 #include "gateway/auth/base64url.hpp"

@@ -2,7 +2,7 @@
 
 #include <atomic>
 
-#include "actors/accounts/user_access.hpp"
+#include "actors/accounts/user/user_access.hpp"
 #include "app/console.hpp"
 
 namespace resalehub {

@@ -21,7 +21,7 @@
 #include "app/local_cluster.hpp"
 #include "app/owner_invitation.hpp"
 #include "base/described.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "config/cores.hpp"

@@ -15,7 +15,7 @@
 
 #include <spdlog/pattern_formatter.h>
 #include <spdlog/sinks/ringbuffer_sink.h>
-#include "base/json_write.hpp"
+#include "base/encoding/json_write.hpp"
 #include "base/this_thread.hpp"
 #include "base/utf8.hpp"
 

@@ -17,7 +17,7 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   crawlers.cpp
   endurance.cpp
   harness.cpp
-  health/cluster_checks.cpp
+  cluster_checks.cpp
   hot.cpp
   load.cpp
   local_nodes.cpp

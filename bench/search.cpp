@@ -10,8 +10,8 @@
 
 #include "actors/entity/row_key.hpp"
 #include "actors/market/presets.hpp"
-#include "base/format_codec.hpp"
-#include "base/json.hpp"
+#include "base/encoding/format_codec.hpp"
+#include "base/encoding/json.hpp"
 #include "bench/benchmarks.hpp"
 #include "bench/others/meilisearch.hpp"
 #include "bench/readers.hpp"

@@ -48,7 +48,7 @@ add_library(resalehub_cluster STATIC
   node/idle_partitions.cpp
   node/joining.cpp
   node/local_list.cpp
-  node/move_step.cpp
+  node/moves/move_step.cpp
   node/node.cpp
   node/node_actors.cpp
   node/node_context.cpp
@@ -60,8 +60,8 @@ add_library(resalehub_cluster STATIC
   node/peer_router_actor.cpp
   node/replica_age.cpp
   node/request_forwarder.cpp
-  node/slot_receiver.cpp
-  node/slot_sender.cpp
+  node/moves/slot_receiver.cpp
+  node/moves/slot_sender.cpp
   node/stale_reads.cpp
   node/ticker.cpp
   raft/raft_group.cpp

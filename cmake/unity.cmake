@@ -4,11 +4,12 @@
 
 # These folders are one unit together with their subfolders.
 set(whole_folders
-  "base|storage|cluster/node|actors/runtime|actors/trade|app|tests/simulation/workloads")
+  "base|storage|cluster/node|actors/(runtime|accounts|catalog|trade)|app|tests/simulation/workloads")
 # These folders are too small for units of their own, and share one in each target.
-set(small_folders "actors(/market|/promotion|/shipping)?|gateway(/api/(market|promotion|shared))?")
+string(CONCAT small_folders "actors(/market|/ports|/promotion|/sandbox|/shipping)?|"
+  "gateway(/messages|/api/(market|promotion|shared))?")
 # The sources whose paths begin like this are a unit of their own, so that a rebuild is quick.
-set(large_subjects "actors/trade/order")
+set(large_subjects "actors/trade/order/order")
 # Tests instantiate the same fixtures and entities in each unit, so they have fewer. A source
 # belongs to the first of these units whose pattern it matches.
 set(actors_test_units "trade=/trade/" "money=/(money|accounting|shipping|promotion)/"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub {
 namespace {

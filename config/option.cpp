@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub {
 namespace {

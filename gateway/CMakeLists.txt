@@ -221,17 +221,17 @@ add_library(resalehub_gateway STATIC
   api/shared/change_report.cpp
   api/shared/csv_writer.cpp
   api/shared/download.cpp
-  api/shared/message_catalog.cpp
-  api/shared/message_checks.cpp
-  api/shared/message_files.cpp
-  api/shared/message_format.cpp
-  api/shared/message_renderer.cpp
-  api/shared/message_texts.cpp
-  api/shared/message_values.cpp
+  messages/message_catalog.cpp
+  messages/message_checks.cpp
+  messages/message_files.cpp
+  messages/message_format.cpp
+  messages/message_renderer.cpp
+  messages/message_texts.cpp
+  messages/message_values.cpp
   api/shared/picture_files.cpp
   api/shared/screening.cpp
   api/shared/secret_link.cpp
-  api/shared/sms_text.cpp
+  messages/sms_text.cpp
   api/shipping/carrier_calls.cpp
   api/shipping/carriers.cpp
   api/shipping/sandbox_shipments.cpp

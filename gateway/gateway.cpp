@@ -17,9 +17,9 @@
 #include "gateway/api/money/books_watch.hpp"
 #include "gateway/api/search_aids/missed_search_counter.hpp"
 #include "gateway/api/shared/routes.hpp"
-#include "gateway/auth/worker_pool.hpp"
 #include "gateway/pages/pages.hpp"
 #include "gateway/routing/request_dispatcher.hpp"
+#include "gateway/server/worker_pool.hpp"
 
 namespace resalehub {
 namespace {

@@ -8,8 +8,8 @@
 
 #include "actors/runtime/request.hpp"
 #include "config/metric.hpp"
-#include "gateway/api/shared/message_facts.hpp"
 #include "gateway/auth/secrets.hpp"
+#include "gateway/messages/message_facts.hpp"
 #include "gateway/routing/gateway_options.hpp"
 #include "gateway/routing/loop_state.hpp"
 #include "gateway/server/http_application.hpp"

@@ -4,11 +4,11 @@
 #include <iterator>
 
 #include "actors/market/presets.hpp"
-#include "actors/ports/sandbox_payment.hpp"
-#include "base/json.hpp"
+#include "actors/sandbox/sandbox_payment.hpp"
+#include "base/encoding/json.hpp"
 #include "gateway/api/catalog/imports/text_encoding.hpp"
-#include "gateway/api/shared/message_renderer.hpp"
 #include "gateway/auth/psp_signature.hpp"
+#include "gateway/messages/message_renderer.hpp"
 
 namespace resalehub {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/format_codec.hpp"
+#include "base/encoding/format_codec.hpp"
 
 namespace resalehub::search {
 namespace {

@@ -1,6 +1,6 @@
 #include "search/hit_cache.hpp"
 
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 
 namespace resalehub::search {
 namespace {

@@ -9,7 +9,7 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/market/active_settings.hpp"
 #include "actors/promotion/auction.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "search/field_query.hpp"
 #include "search/listing_index.hpp"
 #include "search/word_query.hpp"

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 
 namespace resalehub::search {
 

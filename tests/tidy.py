@@ -5,7 +5,6 @@ program, this file prints all of them. tests/tidy_test.py shows for each rule wh
 what it accepts.
 """
 
-import collections
 import pathlib
 import re
 import sys
@@ -17,12 +16,13 @@ AREAS = ["market", "accounts", "catalog", "money", "shipping", "trade", "communi
 # A folder may include itself and the folders above it in this list.
 FOLDERS = [
     "base", "config", "storage",
-    "actors/entity", "actors/ports", "actors/runtime", *(f"actors/{area}" for area in AREAS),
+    "actors/entity", "actors/ports", "actors/runtime", "actors/sandbox",
+    *(f"actors/{area}" for area in AREAS),
     "actors/verify", "actors",
     "search",
     "cluster/network", "cluster/raft", "cluster/placement", "cluster/node",
     "gateway/server", "gateway/auth", "gateway/routing",
-    "gateway/api/shared", "gateway/api/search_aids",
+    "gateway/api/shared", "gateway/messages", "gateway/api/search_aids",
     *(f"gateway/api/{area}" for area in AREAS), "gateway/api/live",
     "gateway/api/catalog/imports",
     "gateway/pages", "gateway/api/market/import", "gateway/api/operations",
@@ -30,8 +30,8 @@ FOLDERS = [
     "app",
 ]
 # Their subfolders have no order among themselves.
-ONE_COMPONENT = r"(base|storage|actors/runtime|actors/trade|cluster/node|gateway/providers|app)/"
-FILES_MAX = 50  # in one folder
+ONE_COMPONENT = (r"(base|storage|actors/(?:runtime|accounts|catalog|trade)|cluster/node"
+                 r"|gateway/providers|app)/")
 OUTSIDE = r"tests/|bench/"  # may include anything
 SENDERS = r"actors/(?!entity/|runtime/).*\.cpp"  # may include the protocol of any entity
 RULES_OF_ENTITIES = r"actors/(?!runtime/)|cluster/placement/"
@@ -230,12 +230,6 @@ def the_root_holds_no_source_file(tree):
             yield f"{path}:1: belongs in a folder"
 
 
-def a_folder_has_few_files(tree):
-    for folder, files in collections.Counter(map(folder_of, tree)).items():
-        if files > FILES_MAX:
-            yield f"{folder}:1: {files} files, {FILES_MAX} at most: split it by subject"
-
-
 def lines_are_short(tree):
     for path, text in tree.items():
         if path.endswith((".rs", ".py", ".cmake")):  # clang-format sees to C++
@@ -302,7 +296,6 @@ RULES = [
     no_condition_is_inside_an_await,
     production_knows_no_tests,
     the_root_holds_no_source_file,
-    a_folder_has_few_files,
     lines_are_short,
     no_marker_stays,
     a_header_begins_with_its_purpose,

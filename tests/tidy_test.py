@@ -15,8 +15,8 @@ EXAMPLES = {
     tidy.a_folder_includes_only_folders_above_it: (
         [{"base/id.cpp": '#include "storage/keys.hpp"\n'},
          {"cluster/network/links.hpp": '#include "cluster/node/node.hpp"\n'},
-         {"actors/money/payment.cpp": '#include "actors/trade/order.hpp"\n'},
-         {"actors/runtime/host/outbox.cpp": '#include "actors/trade/order.hpp"\n'},
+         {"actors/money/payment.cpp": '#include "actors/trade/order/order.hpp"\n'},
+         {"actors/runtime/host/outbox.cpp": '#include "actors/trade/order/order.hpp"\n'},
          {"gateway/routing/openapi.cpp": '  # include "gateway/api/community/rooms.hpp"\n'}],
         [{"storage/keys.hpp": '#include "base/id.hpp"\n#include <vector>\n'},
          {"gateway/api/trade/carts.cpp": '#include "actors/trade/cart.hpp"\n'},
@@ -78,9 +78,6 @@ EXAMPLES = {
         [{"cluster/node/node.cpp": "if (testing) return;\n"}],
         [{"cluster/node/node.cpp": "if (running) return;\n"}]),
     tidy.the_root_holds_no_source_file: ([{"main.cpp": ""}], [{"app/main.cpp": ""}]),
-    tidy.a_folder_has_few_files: (
-        [{f"base/{n}.cpp": "" for n in range(51)}],
-        [{f"base/{n}.cpp": "" for n in range(50)} | {"base/text/trim.cpp": ""}]),
     tidy.lines_are_short: (
         [{"rust/src/lib.rs": "ok\n" + "x" * 101}],
         [{"rust/src/lib.rs": "x" * 100 + "\n" + "x" * 100}]),

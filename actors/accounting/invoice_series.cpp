@@ -4,7 +4,7 @@
 
 #include "actors/accounting/billing.hpp"
 #include "actors/accounting/months.hpp"
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "base/bug.hpp"

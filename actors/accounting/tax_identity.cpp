@@ -4,7 +4,7 @@
 #include <chrono>
 #include <set>
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/market/delivery_table.hpp"
 
 namespace resalehub::tax_record {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "actors/accounts/departure_commands.hpp"
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/accounts/vacation_commands.hpp"
 #include "actors/catalog/vacation.hpp"
 #include "actors/entity/refusals.hpp"

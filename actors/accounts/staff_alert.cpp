@@ -1,5 +1,5 @@
 #include "actors/accounts/staff_alert_rules.hpp"
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/ports/index_rows.hpp"

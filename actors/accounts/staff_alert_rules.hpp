@@ -1,7 +1,7 @@
 #pragma once
 /// The account's rules for the types of staff_alert.hpp. Only the user entity calls them.
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/feed.hpp"
 
 namespace resalehub::user {

@@ -5,7 +5,7 @@
 /// after a restart and each line takes effect once. The pictures of a line are downloaded one after
 /// the other, before its listing is created.
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 
 namespace resalehub::import_job {
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "actors/catalog/bid.hpp"
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/market/field_values.hpp"
 #include "actors/market/settings.hpp"
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 
 namespace resalehub::listing {
 

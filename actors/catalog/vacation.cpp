@@ -1,6 +1,6 @@
 #include "actors/catalog/vacation.hpp"
 
-#include "actors/catalog/listing_batch.hpp"
+#include "actors/catalog/listing/listing_batch.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
 

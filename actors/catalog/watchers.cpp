@@ -1,6 +1,6 @@
 #include "actors/catalog/watchers.hpp"
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/catalog/wishlist.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"

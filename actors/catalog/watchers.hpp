@@ -3,7 +3,7 @@
 /// sweep sends the listing's news to them, one page at a time: it reads the next page when all
 /// deliveries of this one are answered. Occasions during a sweep cause one further sweep together.
 
-#include "actors/catalog/listing_news.hpp"
+#include "actors/catalog/listing/listing_news.hpp"
 #include "actors/entity/entity.hpp"
 
 namespace resalehub::watchers {

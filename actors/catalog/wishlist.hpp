@@ -5,7 +5,7 @@
 
 #include <map>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 
 namespace resalehub::wishlist {
 

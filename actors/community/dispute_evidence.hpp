@@ -3,7 +3,7 @@
 /// entry. The gateway reads the rooms. Pure functions, any thread.
 
 #include "actors/community/room.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 
 namespace resalehub::dispute {
 

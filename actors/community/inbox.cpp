@@ -9,7 +9,7 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/market/restriction_commands.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub::inbox {
 

@@ -5,7 +5,7 @@
 #include "actors/catalog/saved_searches.hpp"
 #include "actors/market/restriction_commands.hpp"
 #include "actors/trade/room_commands.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub {
 

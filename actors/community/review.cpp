@@ -1,6 +1,6 @@
 #include "actors/community/review.hpp"
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"

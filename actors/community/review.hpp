@@ -10,7 +10,7 @@
 
 #include "actors/accounts/rating.hpp"
 #include "actors/market/moderation.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 
 namespace resalehub::review {
 

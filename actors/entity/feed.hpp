@@ -22,8 +22,8 @@
 #include <vector>
 
 #include "actors/entity/ids.hpp"
-#include "base/format_codec.hpp"
-#include "base/schema.hpp"
+#include "base/encoding/format_codec.hpp"
+#include "base/encoding/schema.hpp"
 
 namespace resalehub {
 
@@ -35,7 +35,7 @@ struct feed_event {
   /// Number of stored events of the entity, including the one from which this event is derived.
   std::uint64_t version = 0;
   instant at;
-  std::string data;  ///< the type's `Data` (base/format_codec.hpp)
+  std::string data;  ///< the type's `Data` (base/encoding/format_codec.hpp)
   /// The accounts whose event logs receive the event. It is empty in these logs.
   std::vector<user_id> accounts = {};
   /// Grows along the feed of a partition, and differs for all events of an entity.

@@ -28,7 +28,7 @@
 
 #include "actors/entity/ids.hpp"
 #include "base/described.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "base/personal.hpp"
 #include "base/time.hpp"
 

@@ -4,8 +4,8 @@
 
 #include "actors/entity/personal_data.hpp"
 #include "base/check.hpp"
-#include "base/json.hpp"
-#include "base/message_pack.hpp"
+#include "base/encoding/json.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "base/variant.hpp"
 
 namespace resalehub {
@@ -105,7 +105,7 @@ inline personal_rows owned_rows(const user_id& owner, std::string index) {
   return {.index = std::move(index), .owner_of = [owner](std::string_view) { return owner; }};
 }
 
-/// Like `owned_rows`, for rows of the type `Row` that clients see (base/format_codec.hpp).
+/// Like `owned_rows`, for rows of the type `Row` that clients see (base/encoding/format_codec.hpp).
 template <class Row>
 personal_rows owned_rows(const user_id& owner, std::string index) {
   auto rows = owned_rows(owner, std::move(index));

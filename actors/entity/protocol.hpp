@@ -13,7 +13,7 @@
 #include <typeinfo>
 #include <variant>
 
-#include "base/format_codec.hpp"
+#include "base/encoding/format_codec.hpp"
 #include "base/id.hpp"
 
 namespace resalehub {

@@ -10,7 +10,7 @@
 #include "actors/entity/personal_fields.hpp"
 #include "actors/entity/refusals.hpp"
 #include "base/described_parts.hpp"
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 
 namespace resalehub {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub::market {
 

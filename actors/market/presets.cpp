@@ -5,7 +5,7 @@
 
 #include "actors/market/settings_check.hpp"
 #include "base/check.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub::market {
 

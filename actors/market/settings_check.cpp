@@ -5,7 +5,7 @@
 
 #include "actors/market/delivery_table.hpp"
 #include "actors/market/palette.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "base/text.hpp"
 
 namespace resalehub::market {

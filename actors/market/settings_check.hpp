@@ -14,7 +14,7 @@ namespace resalehub::market {
 inline constexpr std::size_t settings_errors_max = 100;
 
 /// Returns each wrong field with its JSON pointer. Needs no pictures and no ICU: see
-/// `find_missing_pictures` and gateway/api/shared/message_checks.hpp.
+/// `find_missing_pictures` and gateway/messages/message_checks.hpp.
 std::vector<field_problem> check_settings(const market_settings& document);
 /// Checks only a tree of categories, which is at `pointer`.
 std::vector<field_problem> check_categories(const std::vector<category>& roots,

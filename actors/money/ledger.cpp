@@ -4,7 +4,7 @@
 #include <numeric>
 
 #include "actors/entity/row_key.hpp"
-#include "base/format_codec.hpp"
+#include "base/encoding/format_codec.hpp"
 
 namespace resalehub::ledger {
 

@@ -7,7 +7,7 @@
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/payment_books.hpp"
 #include "actors/money/payment_flow.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub::payment {
 

@@ -6,8 +6,8 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/money/payment_books.hpp"
 #include "actors/money/payment_reports.hpp"
-#include "actors/trade/checkout.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/checkout/checkout.hpp"
+#include "actors/trade/order/order.hpp"
 #include "base/bug.hpp"
 #include "base/check.hpp"
 

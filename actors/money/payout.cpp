@@ -10,9 +10,9 @@
 #include "actors/money/balance.hpp"
 #include "actors/money/ledger.hpp"
 #include "actors/money/payout_account.hpp"
-#include "actors/ports/sandbox_payout.hpp"
+#include "actors/sandbox/sandbox_payout.hpp"
 #include "base/bug.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub::payout {
 

@@ -6,8 +6,8 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/market/active_settings.hpp"
-#include "actors/ports/sandbox_payout.hpp"
-#include "base/json.hpp"
+#include "actors/sandbox/sandbox_payout.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub::payout_account {
 

@@ -3,8 +3,8 @@
 /// rows of the staff's lists use the same functions, so a list adds up to its figure. Pure
 /// functions, any thread.
 
-#include "actors/catalog/listing.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/catalog/listing/listing.hpp"
+#include "actors/trade/order/order.hpp"
 
 namespace resalehub::office {
 

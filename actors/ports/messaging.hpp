@@ -1,6 +1,6 @@
 #pragma once
 /// The ports "email", "sms" and "push", which send a message to a person. A message names templates
-/// and has the values for them; the driver renders it (gateway/api/shared/message_renderer.hpp), so
+/// and has the values for them; the driver renders it (gateway/messages/message_renderer.hpp), so
 /// the log contains no rendered text. The port makes one attempt, and its answer is a `receipt`.
 /// Only a one-time code is repeated by the runtime, while it is valid. Values and pure functions,
 /// any thread.
@@ -69,7 +69,7 @@ using notice_values = partial<notice_fields>;
 /// One piece of news, in no particular language.
 struct notice {
   std::string name;              ///< of its template in config/texts/en/messages.json
-  personal<std::string> values;  ///< `notice_values` (base/format_codec.hpp)
+  personal<std::string> values;  ///< `notice_values` (base/encoding/format_codec.hpp)
   std::string link;              ///< path of a page of the shop; may be empty
 };
 RESALEHUB_DESCRIBE(notice, name, values, link)

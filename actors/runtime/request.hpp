@@ -62,7 +62,7 @@ enum class request_mode : std::uint8_t {
   inspect,   ///< an operator's view of the entity (inspection.hpp)
   erase,     ///< one step of the erasure of a person (erasure_step.hpp)
   backup,    ///< one step of a backup of the partition (cluster/node/partition_backup.hpp)
-  move,      ///< one step of a split or merge (cluster/node/move_step.hpp)
+  move,      ///< one step of a split or merge (cluster/node/moves/move_step.hpp)
   progress,  ///< asks a partition's leader how far its replicas are
 };
 

@@ -1,6 +1,6 @@
 #include "actors/runtime/stored_rows.hpp"
 
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "storage/keys.hpp"
 
 namespace resalehub {

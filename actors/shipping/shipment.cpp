@@ -8,10 +8,10 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/ledger.hpp"
-#include "actors/ports/sandbox_carrier.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/sandbox/sandbox_carrier.hpp"
+#include "actors/trade/order/order.hpp"
 #include "base/bug.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub::shipment {
 

@@ -13,7 +13,7 @@
 #include <variant>
 #include <vector>
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/state_machine.hpp"
 #include "actors/ports/carrier.hpp"

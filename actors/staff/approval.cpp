@@ -6,8 +6,8 @@
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/balance.hpp"
 #include "actors/money/payout.hpp"
-#include "actors/trade/dispute.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/dispute/dispute.hpp"
+#include "actors/trade/order/order.hpp"
 
 namespace resalehub::approval {
 

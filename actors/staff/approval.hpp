@@ -5,7 +5,7 @@
 
 #include "actors/accounts/person.hpp"
 #include "actors/entity/entity.hpp"
-#include "actors/trade/dispute_claim.hpp"
+#include "actors/trade/dispute/dispute_claim.hpp"
 
 namespace resalehub::approval {
 

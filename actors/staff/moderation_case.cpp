@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "actors/accounts/user.hpp"
-#include "actors/catalog/listing.hpp"
+#include "actors/accounts/user/user.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/catalog/picture.hpp"
 #include "actors/catalog/question.hpp"
 #include "actors/community/review.hpp"

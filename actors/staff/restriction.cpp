@@ -1,7 +1,7 @@
 #include "actors/staff/restriction.hpp"
 
 #include "actors/accounting/tax_record.hpp"
-#include "actors/accounts/user_access.hpp"
+#include "actors/accounts/user/user_access.hpp"
 #include "actors/community/inbox.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/typed_entity.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "base/text.hpp"
 
 namespace resalehub::cart {

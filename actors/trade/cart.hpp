@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "actors/accounts/access_rights.hpp"
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
 #include "actors/trade/pricing.hpp"

@@ -4,8 +4,8 @@
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/ports/index_rows.hpp"
-#include "actors/trade/offer.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/offer/offer.hpp"
+#include "actors/trade/order/order.hpp"
 
 namespace resalehub::departure {
 namespace {

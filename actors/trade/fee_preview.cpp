@@ -1,7 +1,7 @@
 #include "actors/trade/fee_preview.hpp"
 
 #include "actors/market/fees.hpp"
-#include "actors/trade/order_shares.hpp"
+#include "actors/trade/order/order_shares.hpp"
 
 namespace resalehub::order {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "actors/market/settings.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 
 namespace resalehub::order {
 

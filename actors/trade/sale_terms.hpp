@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/market/fee_formula.hpp"
 
 namespace resalehub {

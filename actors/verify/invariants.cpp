@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/community/review.hpp"
 #include "actors/community/room.hpp"
 #include "actors/integration/event_log.hpp"
@@ -12,10 +12,10 @@
 #include "actors/money/payout.hpp"
 #include "actors/promotion/campaign.hpp"
 #include "actors/shipping/shipment.hpp"
-#include "actors/trade/checkout.hpp"
-#include "actors/trade/history/order_adoption.hpp"
-#include "actors/trade/offer.hpp"
-#include "actors/trade/order_amounts.hpp"
+#include "actors/trade/checkout/checkout.hpp"
+#include "actors/trade/offer/offer.hpp"
+#include "actors/trade/order/order_adoption.hpp"
+#include "actors/trade/order/order_amounts.hpp"
 #include "actors/verify/comparisons.hpp"
 #include "actors/verify/invoice_checks.hpp"
 #include "actors/verify/seller_report_checks.hpp"

@@ -7,7 +7,7 @@
 #include "actors/accounting/invoice_series.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/promotion/campaign.hpp"
-#include "actors/trade/order_amounts.hpp"
+#include "actors/trade/order/order_amounts.hpp"
 
 namespace resalehub::verify {
 namespace {

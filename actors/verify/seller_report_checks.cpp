@@ -6,7 +6,7 @@
 #include "actors/accounting/seller_report.hpp"
 #include "actors/accounting/tax_record.hpp"
 #include "actors/money/earning.hpp"
-#include "actors/trade/order_amounts.hpp"
+#include "actors/trade/order/order_amounts.hpp"
 
 namespace resalehub::verify {
 namespace {

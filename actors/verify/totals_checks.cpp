@@ -1,9 +1,9 @@
 #include "actors/verify/totals_checks.hpp"
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/market/figure_names.hpp"
 #include "actors/money/books.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 
 namespace resalehub::verify {
 namespace {

@@ -3,17 +3,17 @@
 #include <algorithm>
 #include <set>
 
-#include "actors/accounts/user.hpp"
-#include "actors/catalog/listing.hpp"
+#include "actors/accounts/user/user.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/community/review.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity_kinds.hpp"
 #include "actors/market/invoice_settings.hpp"
 #include "actors/market/market.hpp"
 #include "actors/money/earning.hpp"
-#include "actors/ports/sandbox_payout.hpp"
 #include "actors/runtime/stored_entity.hpp"
-#include "base/message_pack_json.hpp"
+#include "actors/sandbox/sandbox_payout.hpp"
+#include "base/encoding/message_pack_json.hpp"
 #include "cluster/raft/raft_group.hpp"
 
 namespace resalehub {

@@ -5,7 +5,7 @@
 #include <fstream>
 
 #include "app/stop_signals.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "gateway/api/market/import/cart_record.hpp"
 #include "gateway/api/market/import/checkout_record.hpp"
 #include "gateway/api/market/import/conversation_record.hpp"

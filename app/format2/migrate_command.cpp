@@ -9,7 +9,7 @@
 #include "app/format2/migration_target.hpp"
 #include "app/market_import/import_command.hpp"
 #include "app/private_node.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "gateway/gateway_settings.hpp"
 

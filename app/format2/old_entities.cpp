@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 
 namespace resalehub::format2 {
 namespace {

@@ -6,7 +6,7 @@
 
 #include <cerrno>
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "base/text.hpp"
 #include "cluster/node/node_settings.hpp"
 

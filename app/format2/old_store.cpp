@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "base/message_pack.hpp"
-#include "base/message_pack_json.hpp"
+#include "base/encoding/message_pack.hpp"
+#include "base/encoding/message_pack_json.hpp"
 #include "cluster/raft/raft_group.hpp"
 
 namespace resalehub::format2 {

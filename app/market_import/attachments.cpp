@@ -2,7 +2,7 @@
 
 #include <fstream>
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "gateway/api/catalog/imports/adopted_pictures.hpp"
 #include "gateway/api/catalog/imports/picture_urls.hpp"
 #include "gateway/api/market/import/listing_record.hpp"

@@ -5,7 +5,7 @@
 
 #include "app/market_import/attachments.hpp"
 #include "base/backoff.hpp"
-#include "base/format_codec.hpp"
+#include "base/encoding/format_codec.hpp"
 
 namespace resalehub::market_import {
 namespace {

@@ -1,6 +1,6 @@
 #include "app/market_import/file_check.hpp"
 
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "storage/big_endian.hpp"
 
 namespace resalehub::market_import {

@@ -10,7 +10,7 @@
 #include "app/console.hpp"
 #include "app/market_import/file_check.hpp"
 #include "app/system_ports.hpp"
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "gateway/api/market/import/record_kinds.hpp"
 
 namespace resalehub::market_import {

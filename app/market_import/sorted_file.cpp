@@ -2,7 +2,7 @@
 
 #include <utf8proc.h>
 
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "gateway/api/market/import/record_kinds.hpp"
 #include "storage/big_endian.hpp"
 

@@ -8,7 +8,7 @@
 #include "actors/verify/external_sort.hpp"
 #include "app/market_import/line_messages.hpp"
 #include "app/market_import/line_reader.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "gateway/api/market/import/record.hpp"
 
 namespace resalehub::market_import {

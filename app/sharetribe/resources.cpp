@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "app/console.hpp"
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "base/text.hpp"
 #include "gateway/api/catalog/imports/csv.hpp"
 

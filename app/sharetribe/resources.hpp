@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/bounded.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "storage/scratch_table.hpp"
 
 namespace resalehub::sharetribe {

@@ -8,7 +8,7 @@
 #include <stdexcept>
 #include <thread>
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub::bench {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/encoding/message_pack.hpp"
 #include "base/log.hpp"
-#include "base/message_pack.hpp"
 #include "base/this_thread.hpp"
 #include "cluster/network/link_frames.hpp"
 

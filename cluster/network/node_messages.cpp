@@ -1,6 +1,6 @@
 #include "cluster/network/node_messages.hpp"
 
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 
 namespace resalehub {
 

@@ -6,8 +6,8 @@
 #include <functional>
 #include <utility>
 
+#include "base/encoding/message_pack.hpp"
 #include "base/log.hpp"
-#include "base/message_pack.hpp"
 #include "cluster/node/format_gate.hpp"
 #include "cluster/node/peer_router_actor.hpp"
 

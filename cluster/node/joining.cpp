@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/backoff.hpp"
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 
 namespace resalehub {
 

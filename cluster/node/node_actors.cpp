@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "actors/runtime/actor_scheduler.hpp"
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "cluster/node/controller_actor.hpp"
 #include "cluster/node/format_gate.hpp"
 #include "cluster/node/joining.hpp"

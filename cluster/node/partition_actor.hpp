@@ -23,10 +23,10 @@
 #include "cluster/node/command_waves.hpp"
 #include "cluster/node/health/replica_comparison.hpp"
 #include "cluster/node/idle_partitions.hpp"
+#include "cluster/node/moves/slot_receiver.hpp"
+#include "cluster/node/moves/slot_sender.hpp"
 #include "cluster/node/node_context.hpp"
 #include "cluster/node/partition_backup.hpp"
-#include "cluster/node/slot_receiver.hpp"
-#include "cluster/node/slot_sender.hpp"
 #include "cluster/raft/replica.hpp"
 
 namespace resalehub {

@@ -8,7 +8,7 @@
 #include <map>
 #include <optional>
 
-#include "cluster/node/move_step.hpp"
+#include "cluster/node/moves/move_step.hpp"
 #include "cluster/node/node_context.hpp"
 #include "storage/background_reads.hpp"
 

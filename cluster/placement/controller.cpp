@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "actors/entity/typed_entity.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub::controller {
 

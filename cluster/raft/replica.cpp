@@ -6,8 +6,8 @@
 
 #include "base/bug.hpp"
 #include "base/check.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "base/log.hpp"
-#include "base/message_pack.hpp"
 #include "cluster/raft/election.hpp"
 
 namespace resalehub {

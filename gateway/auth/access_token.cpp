@@ -3,7 +3,7 @@
 #include <sodium.h>
 
 #include "base/described.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "base/text.hpp"
 #include "gateway/auth/base64url.hpp"
 

@@ -7,7 +7,7 @@
 
 #include "base/check.hpp"
 #include "gateway/auth/password_formats.hpp"
-#include "gateway/auth/worker_pool.hpp"
+#include "gateway/server/worker_pool.hpp"
 
 namespace resalehub {
 namespace {

@@ -7,7 +7,7 @@
 #include <variant>
 
 #include "base/bounded.hpp"
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "gateway/auth/secrets.hpp"
 
 namespace resalehub {

@@ -5,7 +5,7 @@
 
 #include "actors/catalog/picture.hpp"
 #include "base/check.hpp"
-#include "gateway/api/shared/message_icu.hpp"
+#include "gateway/messages/message_icu.hpp"
 #include "gateway/routing/parameters.hpp"
 
 namespace resalehub {

@@ -7,8 +7,8 @@
 #include <functional>
 #include <map>
 
-#include "gateway/auth/worker_pool.hpp"
 #include "gateway/pages/page.hpp"
+#include "gateway/server/worker_pool.hpp"
 
 namespace resalehub {
 

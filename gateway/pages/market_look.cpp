@@ -1,6 +1,6 @@
 #include "gateway/pages/market_look.hpp"
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "base/text.hpp"
 #include "gateway/api/market/storefront.hpp"
 #include "gateway/auth/digest.hpp"

@@ -10,7 +10,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "gateway/api/shared/message_icu.hpp"
+#include "gateway/messages/message_icu.hpp"
 #include "gateway/pages/shop_build.hpp"
 
 namespace resalehub {

@@ -8,7 +8,7 @@
 
 #include "actors/market/active_settings.hpp"
 #include "base/time.hpp"
-#include "gateway/api/shared/message_format.hpp"
+#include "gateway/messages/message_format.hpp"
 
 namespace resalehub {
 

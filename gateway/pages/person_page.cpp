@@ -1,7 +1,7 @@
 // The page of a person, with reviews and listings (web/src/accounts/person.tsx).
 
 #include "actors/community/review.hpp"
-#include "gateway/api/shared/message_icu.hpp"
+#include "gateway/messages/message_icu.hpp"
 #include "gateway/pages/addresses.hpp"
 #include "gateway/pages/page_parts.hpp"
 #include "gateway/pages/public_pages.hpp"

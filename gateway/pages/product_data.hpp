@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "gateway/pages/page.hpp"
 
 namespace resalehub {

@@ -3,7 +3,7 @@
 #include "actors/catalog/search.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/market/fees.hpp"
-#include "base/format_codec.hpp"
+#include "base/encoding/format_codec.hpp"
 #include "base/utf8.hpp"
 #include "gateway/pages/addresses.hpp"
 #include "gateway/pages/category_texts.hpp"

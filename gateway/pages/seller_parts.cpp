@@ -1,6 +1,6 @@
 #include "gateway/pages/seller_parts.hpp"
 
-#include "gateway/api/shared/message_values.hpp"
+#include "gateway/messages/message_values.hpp"
 #include "gateway/pages/shop_build.hpp"
 
 namespace resalehub::page_parts {

@@ -2,7 +2,7 @@
 /// The parts of a page that say who sells, with the markup of web/src/trade/seller_kind.tsx. Used
 /// on the request's loop.
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "gateway/pages/page.hpp"
 
 namespace resalehub::page_parts {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "base/check.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "gateway/pages/addresses.hpp"
 #include "gateway/pages/web_files.hpp"
 

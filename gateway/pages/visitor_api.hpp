@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "gateway/pages/page.hpp"
 #include "gateway/routing/list_page.hpp"
 

@@ -2,7 +2,7 @@
 /// Writes an e-mail as SMTP transports it (RFC 5322 and MIME): ASCII only, with a text part and an
 /// HTML part. The same message always gives the same bytes. Pure function, any thread.
 
-#include "gateway/api/shared/message_renderer.hpp"
+#include "gateway/messages/message_renderer.hpp"
 
 namespace resalehub {
 

@@ -5,7 +5,7 @@
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/one_time_code.hpp"
 #include "actors/community/notification_rules.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "base/log.hpp"
 #include "gateway/providers/mail_format.hpp"
 #include "gateway/providers/message_attempt.hpp"

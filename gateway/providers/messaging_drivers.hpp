@@ -12,8 +12,8 @@
 #include "actors/runtime/request.hpp"
 #include "config/metric.hpp"
 #include "config/options.hpp"
-#include "gateway/api/shared/message_facts.hpp"
 #include "gateway/auth/secrets.hpp"
+#include "gateway/messages/message_facts.hpp"
 #include "gateway/providers/async_client.hpp"
 #include "gateway/providers/mail_client.hpp"
 

@@ -4,8 +4,8 @@
 
 #include "actors/entity_kinds.hpp"
 #include "base/backoff.hpp"
+#include "base/encoding/message_pack_json.hpp"
 #include "base/log.hpp"
-#include "base/message_pack_json.hpp"
 #include "base/this_thread.hpp"
 #include "base/trace_context.hpp"
 #include "gateway/auth/digest.hpp"

@@ -1,6 +1,6 @@
 #include "gateway/providers/web_push.hpp"
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "gateway/auth/base64url.hpp"
 #include "gateway/auth/web_push_crypto.hpp"
 

@@ -6,7 +6,7 @@
 #include <mutex>
 
 #include "base/ports.hpp"
-#include "gateway/api/shared/message_renderer.hpp"
+#include "gateway/messages/message_renderer.hpp"
 #include "gateway/server/client_request.hpp"
 
 namespace resalehub {

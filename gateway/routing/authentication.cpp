@@ -1,6 +1,6 @@
 #include "gateway/routing/authentication.hpp"
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/market/active_settings.hpp"
 #include "cluster/node/cluster_admin.hpp"
 #include "gateway/auth/guest_token.hpp"

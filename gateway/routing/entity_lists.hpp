@@ -67,7 +67,7 @@ task<result<index_page>> read_index_page(const request_context& context, const l
 
 using document_of_row = result<document_ptr> (*)(listed_row& row);
 
-/// For rows that clients see as they are stored (base/format_codec.hpp).
+/// For rows that clients see as they are stored (base/encoding/format_codec.hpp).
 template <class Row>
 result<document_ptr> stored_row(listed_row& row) {
   return to_document(json_of_any_format<Row>(row.value));

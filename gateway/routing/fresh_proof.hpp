@@ -2,7 +2,7 @@
 /// Guards the changes with which somebody who has stolen a session could keep the account or take
 /// its money. Call the functions from a request's coroutine.
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "gateway/routing/request_context.hpp"
 
 namespace resalehub {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "actors/ports/psp.hpp"
-#include "actors/trade/order_terms.hpp"
+#include "actors/trade/order/order_terms.hpp"
 #include "cluster/placement/preference.hpp"
 #include "config/options.hpp"
 #include "gateway/auth/access_token.hpp"

@@ -12,7 +12,7 @@
 #include "actors/accounts/rating.hpp"
 #include "actors/entity/settings_source.hpp"
 #include "base/described_parts.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub {
 

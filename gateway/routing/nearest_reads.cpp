@@ -1,6 +1,6 @@
 #include "gateway/routing/nearest_reads.hpp"
 
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 
 namespace resalehub {
 namespace {

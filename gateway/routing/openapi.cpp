@@ -6,8 +6,8 @@
 #include <set>
 
 #include "base/check.hpp"
-#include "base/json.hpp"
-#include "base/schema.hpp"
+#include "base/encoding/json.hpp"
+#include "base/encoding/schema.hpp"
 #include "base/text.hpp"
 #include "gateway/routing/openapi_examples.hpp"
 

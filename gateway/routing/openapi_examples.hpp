@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "base/schema.hpp"
+#include "base/encoding/schema.hpp"
 
 namespace resalehub {
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "gateway/routing/loop_state.hpp"
 #include "gateway/routing/nearest_reads.hpp"
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "actors/accounts/access_rights.hpp"
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "gateway/routing/json_document.hpp"
 #include "gateway/routing/loop_state.hpp"
 #include "gateway/routing/nearest_reads.hpp"

@@ -9,9 +9,9 @@
 #include <type_traits>
 #include <utility>
 
-#include "base/json.hpp"
-#include "base/message_pack.hpp"
-#include "base/schema.hpp"
+#include "base/encoding/json.hpp"
+#include "base/encoding/message_pack.hpp"
+#include "base/encoding/schema.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/openapi.hpp"
 #include "gateway/routing/request_context.hpp"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/json_write.hpp"
+#include "base/encoding/json_write.hpp"
 
 namespace resalehub {
 namespace {

@@ -2,7 +2,7 @@
 
 #include "actors/money/balance.hpp"
 #include "actors/money/payment.hpp"
-#include "actors/trade/checkout.hpp"
+#include "actors/trade/checkout/checkout.hpp"
 
 namespace resalehub {
 namespace {

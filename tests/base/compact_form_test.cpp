@@ -1,8 +1,8 @@
 #include <catch2/catch.hpp>
 #include <random>
 
-#include "base/format_codec.hpp"
-#include "base/message_pack_json.hpp"
+#include "base/encoding/format_codec.hpp"
+#include "base/encoding/message_pack_json.hpp"
 #include "tests/support/hex.hpp"
 
 namespace resalehub::testing {

@@ -1,8 +1,8 @@
-#include "base/format_codec.hpp"
+#include "base/encoding/format_codec.hpp"
 
 #include <catch2/catch.hpp>
 
-#include "base/message_pack_json.hpp"
+#include "base/encoding/message_pack_json.hpp"
 
 namespace resalehub::format_codec_test {
 

@@ -1,4 +1,4 @@
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 #include <catch2/catch.hpp>
 #include <map>

@@ -1,4 +1,4 @@
-#include "base/message_pack_json.hpp"
+#include "base/encoding/message_pack_json.hpp"
 
 #include <array>
 #include <catch2/catch.hpp>
@@ -8,8 +8,8 @@
 
 #include "actors/entity/entity.hpp"
 #include "base/described.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "base/id.hpp"
-#include "base/message_pack.hpp"
 
 using namespace resalehub;
 

@@ -1,4 +1,4 @@
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -2,9 +2,9 @@
 
 #include <catch2/catch.hpp>
 
-#include "base/json.hpp"
-#include "base/message_pack.hpp"
-#include "base/schema.hpp"
+#include "base/encoding/json.hpp"
+#include "base/encoding/message_pack.hpp"
+#include "base/encoding/schema.hpp"
 
 namespace gallery {
 struct size {

@@ -1,4 +1,4 @@
-#include "base/schema.hpp"
+#include "base/encoding/schema.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,9 +1,9 @@
-#include "base/value_layout.hpp"
+#include "base/encoding/value_layout.hpp"
 
 #include <catch2/catch.hpp>
 
-#include "base/json.hpp"
-#include "base/message_pack.hpp"
+#include "base/encoding/json.hpp"
+#include "base/encoding/message_pack.hpp"
 
 namespace resalehub::value_layout_test {
 

@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 using namespace resalehub;
 

@@ -11,17 +11,17 @@ set(parsers
   base/bounded.cpp
   base/check.cpp
   base/id.cpp
-  base/json.cpp
-  base/json_read.cpp
-  base/json_write.cpp
-  base/message_pack.cpp
-  base/message_pack_json.cpp
+  base/encoding/json.cpp
+  base/encoding/json_read.cpp
+  base/encoding/json_write.cpp
+  base/encoding/message_pack.cpp
+  base/encoding/message_pack_json.cpp
   base/money.cpp
-  base/packing/compact_form.cpp
-  base/packing/packed_values.cpp
+  base/encoding/compact_form.cpp
+  base/encoding/packed_values.cpp
   base/problem.cpp
   base/time.cpp
-  base/value_layout.cpp
+  base/encoding/value_layout.cpp
   cluster/network/link_frames.cpp
   gateway/api/catalog/imports/code_pages.cpp
   gateway/api/catalog/imports/csv.cpp

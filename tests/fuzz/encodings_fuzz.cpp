@@ -4,9 +4,9 @@
 #include <set>
 #include <string>
 
-#include "base/json.hpp"
-#include "base/message_pack.hpp"
-#include "base/message_pack_json.hpp"
+#include "base/encoding/json.hpp"
+#include "base/encoding/message_pack.hpp"
+#include "base/encoding/message_pack_json.hpp"
 #include "base/partial.hpp"
 #include "tests/fuzz/fuzzers.hpp"
 

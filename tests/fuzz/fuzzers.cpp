@@ -10,7 +10,7 @@
 #include <string>
 #include <utility>
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "base/log.hpp"
 #include "gateway/server/http_message.hpp"
 

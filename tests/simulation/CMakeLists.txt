@@ -115,7 +115,7 @@ target_link_libraries(simulation PRIVATE resalehub_simulation_main resalehub_sim
 # the program itself, the linker takes nothing from these libraries.
 set(breakable_rules
   actors/accounting/invoice_series.cpp
-  actors/catalog/listing_events.cpp
+  actors/catalog/listing/listing_events.cpp
   actors/integration/event_log.cpp
   actors/money/balance.cpp
   actors/money/books.cpp
@@ -124,8 +124,8 @@ set(breakable_rules
   actors/money/payout.cpp
   actors/money/provider_event.cpp
   actors/shipping/shipment.cpp
-  actors/trade/offer_items.cpp
-  actors/trade/safeguards/order_credit.cpp
+  actors/trade/offer/offer_items.cpp
+  actors/trade/order/order_credit.cpp
 )
 list(TRANSFORM breakable_rules PREPEND ${PROJECT_SOURCE_DIR}/)
 add_executable(simulation_breakable runner/broken_variant_runner.cpp ${breakable_rules})
@@ -158,6 +158,28 @@ foreach(path IN ITEMS base/entity.hpp base/entity_kind.hpp base/typed_entity.hpp
                       cluster/wire.hpp tests/simulation/world.hpp)
   file(CONFIGURE OUTPUT ${old_includes}/${path} CONTENT "#include <tests/simulation/kit.hpp>\n")
 endforeach()
+# Tests that were written against version 0.3.0 find each header in its folder of that time.
+function(forward_headers old_folder folder)
+  file(GLOB headers RELATIVE ${PROJECT_SOURCE_DIR}/${folder} ${PROJECT_SOURCE_DIR}/${folder}/*.hpp)
+  foreach(name IN LISTS headers)
+    file(CONFIGURE OUTPUT ${old_includes}/${old_folder}/${name} CONTENT "#include <${folder}/${name}>\n")
+  endforeach()
+endfunction()
+forward_headers(actors/accounts actors/accounts/user)
+forward_headers(actors/catalog actors/catalog/listing)
+forward_headers(actors/ports actors/sandbox)
+forward_headers(actors/runtime/ports actors/sandbox)
+forward_headers(actors/trade actors/trade/checkout)
+forward_headers(actors/trade actors/trade/dispute)
+forward_headers(actors/trade/history actors/trade/checkout)
+forward_headers(actors/trade/history actors/trade/order)
+forward_headers(actors/trade/history actors/trade)
+forward_headers(actors/trade actors/trade/offer)
+forward_headers(actors/trade actors/trade/order)
+forward_headers(actors/trade/safeguards actors/trade/order)
+forward_headers(actors/trade/sellers actors/trade/order)
+forward_headers(base base/encoding)
+forward_headers(cluster/node cluster/node/moves)
 target_include_directories(resalehub_kit PUBLIC ${old_includes})
 add_executable(kit_test example/account_test.cpp kit/kit_test.cpp
   old_kit/account.cpp old_kit/account_test.cpp old_kit/old_calls_test.cpp)

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "actors/runtime/stored_rows.hpp"
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "cluster/raft/raft_group.hpp"
 #include "storage/big_endian.hpp"
 #include "tests/simulation/stable_hash.hpp"

@@ -5,8 +5,8 @@
 
 #include "actors/entity_kinds.hpp"
 #include "actors/market/presets.hpp"
-#include "actors/runtime/ports/sandbox_ports.hpp"
-#include "base/message_pack.hpp"
+#include "actors/sandbox/sandbox_ports.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "search/client.hpp"
 #include "storage/file_keys.hpp"
 #include "storage/storage_failure.hpp"

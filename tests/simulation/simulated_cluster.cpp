@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "tests/simulation/fault_effects.hpp"

@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "actors/entity_kinds.hpp"
-#include "actors/ports/sandbox_carrier.hpp"
-#include "actors/ports/sandbox_payment.hpp"
-#include "actors/ports/sandbox_payout.hpp"
+#include "actors/sandbox/sandbox_carrier.hpp"
+#include "actors/sandbox/sandbox_payment.hpp"
+#include "actors/sandbox/sandbox_payout.hpp"
 #include "base/check.hpp"
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 
 namespace resalehub {
 

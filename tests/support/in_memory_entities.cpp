@@ -3,13 +3,13 @@
 #include <algorithm>
 
 #include "actors/entity_kinds.hpp"
-#include "actors/ports/sandbox_carrier.hpp"
-#include "actors/ports/sandbox_outbox.hpp"
-#include "actors/ports/sandbox_payment.hpp"
-#include "actors/ports/sandbox_payout.hpp"
 #include "actors/runtime/feed/event_scan.hpp"
 #include "actors/runtime/ports/index_rows_port.hpp"
 #include "actors/runtime/row_slots.hpp"
+#include "actors/sandbox/sandbox_carrier.hpp"
+#include "actors/sandbox/sandbox_outbox.hpp"
+#include "actors/sandbox/sandbox_payment.hpp"
+#include "actors/sandbox/sandbox_payout.hpp"
 #include "base/check.hpp"
 #include "search/client.hpp"
 #include "search/listing_index.hpp"

@@ -1,11 +1,11 @@
 #include "tests/support/marketplace_fixture.hpp"
 
 #include "actors/money/payout_account.hpp"
-#include "actors/ports/sandbox_payment.hpp"
-#include "actors/ports/sandbox_payout.hpp"
 #include "actors/ports/webhook.hpp"
-#include "actors/runtime/ports/sandbox_ports.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/sandbox/sandbox_payment.hpp"
+#include "actors/sandbox/sandbox_payout.hpp"
+#include "actors/sandbox/sandbox_ports.hpp"
+#include "actors/trade/order/order.hpp"
 
 namespace resalehub::testing {
 

@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
-#include "actors/accounts/user.hpp"
-#include "actors/catalog/listing.hpp"
+#include "actors/accounts/user/user.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/community/room.hpp"
 #include "actors/entity_kinds.hpp"
 #include "actors/trade/cart.hpp"
-#include "actors/trade/checkout.hpp"
+#include "actors/trade/checkout/checkout.hpp"
 #include "tests/support/market_facts.hpp"
 #include "tests/support/scripted_port.hpp"
 #include "tests/support/simulated_node.hpp"

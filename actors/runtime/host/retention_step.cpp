@@ -7,7 +7,7 @@
 #include "actors/runtime/feed/audit_log.hpp"
 #include "actors/runtime/feed/partition_feed.hpp"
 #include "actors/runtime/stored_entity.hpp"
-#include "base/message_pack_json.hpp"
+#include "base/encoding/message_pack_json.hpp"
 
 namespace resalehub {
 namespace {

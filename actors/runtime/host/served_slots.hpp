@@ -1,6 +1,6 @@
 #pragma once
 /// The slots that a partition owns and serves, and the host's side of their moves in a split or
-/// merge (cluster/node/slot_sender.hpp and slot_receiver.hpp). Part of the entity host.
+/// merge (cluster/node/moves/slot_sender.hpp and slot_receiver.hpp). Part of the entity host.
 
 #include <functional>
 

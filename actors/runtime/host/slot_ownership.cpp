@@ -1,6 +1,6 @@
 #include "actors/runtime/host/slot_ownership.hpp"
 
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 
 namespace resalehub {
 

@@ -1,7 +1,7 @@
 #pragma once
 /// The row in which a partition records its slots. It changes only through the partition's log
-/// (cluster/node/slot_sender.hpp), and no two partitions ever own the same slot. A partition that
-/// has never taken part in a split or merge has no such row.
+/// (cluster/node/moves/slot_sender.hpp), and no two partitions ever own the same slot. A partition
+/// that has never taken part in a split or merge has no such row.
 
 #include <string_view>
 

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "actors/runtime/stored_entity.hpp"
-#include "base/message_pack_json.hpp"
+#include "base/encoding/message_pack_json.hpp"
 
 namespace resalehub {
 

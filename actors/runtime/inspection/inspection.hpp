@@ -12,7 +12,7 @@
 
 #include "actors/entity/entity_kind.hpp"
 #include "actors/runtime/stored_rows.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "storage/state_store.hpp"
 
 namespace resalehub {
@@ -57,7 +57,7 @@ struct inspected_event {
 };
 RESALEHUB_DESCRIBE(inspected_event, version, at, by, type, fields, decision, cause)
 
-/// The response to an inspection (base/format_codec.hpp).
+/// The response to an inspection (base/encoding/format_codec.hpp).
 struct inspected {
   entity_id id;
   std::string kind;

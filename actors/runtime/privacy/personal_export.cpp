@@ -4,8 +4,8 @@
 
 #include "actors/ports/erasure.hpp"
 #include "actors/runtime/privacy/holder_reader.hpp"
-#include "base/json.hpp"
-#include "base/message_pack_json.hpp"
+#include "base/encoding/json.hpp"
+#include "base/encoding/message_pack_json.hpp"
 
 namespace resalehub {
 namespace {

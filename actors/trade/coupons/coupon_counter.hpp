@@ -8,7 +8,7 @@
 #include <map>
 #include <variant>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 
 namespace resalehub {
 

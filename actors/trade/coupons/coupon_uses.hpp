@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "actors/trade/checkout.hpp"
+#include "actors/trade/checkout/checkout.hpp"
 
 namespace resalehub::checkout {
 

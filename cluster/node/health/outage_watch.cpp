@@ -1,7 +1,7 @@
 #include "cluster/node/health/outage_watch.hpp"
 
+#include "base/encoding/message_pack.hpp"
 #include "base/log.hpp"
-#include "base/message_pack.hpp"
 #include "storage/data_directory.hpp"
 
 namespace resalehub {

@@ -1,6 +1,6 @@
 #include "actors/accounting/billing.hpp"
 #include "actors/accounting/invoice_series.hpp"
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "gateway/api/accounting/month_parameter.hpp"
 #include "gateway/api/shared/download.hpp"
 #include "gateway/routing/route_templates.hpp"

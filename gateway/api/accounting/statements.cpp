@@ -2,7 +2,7 @@
 
 #include "actors/accounting/movements.hpp"
 #include "actors/market/active_settings.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "gateway/api/accounting/month_parameter.hpp"
 #include "gateway/api/shared/download.hpp"
 #include "gateway/routing/route_templates.hpp"

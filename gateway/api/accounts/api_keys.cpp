@@ -1,6 +1,6 @@
 #include <set>
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/refusals.hpp"
 #include "base/text.hpp"
 #include "gateway/api/shared/routes.hpp"

@@ -7,7 +7,7 @@
 #include "actors/accounts/quota.hpp"
 #include "actors/market/settings_copy.hpp"
 #include "gateway/api/accounts/sign_in.hpp"
-#include "gateway/api/shared/message_renderer.hpp"
+#include "gateway/messages/message_renderer.hpp"
 #include "gateway/routing/authorization.hpp"
 #include "gateway/routing/fresh_proof.hpp"
 #include "gateway/routing/route_templates.hpp"

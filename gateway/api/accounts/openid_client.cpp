@@ -4,11 +4,11 @@
 
 #include "actors/accounts/email_claim.hpp"
 #include "base/log.hpp"
-#include "gateway/api/shared/message_renderer.hpp"
 #include "gateway/auth/base64url.hpp"
 #include "gateway/auth/digest.hpp"
 #include "gateway/auth/id_token.hpp"
 #include "gateway/auth/p256_key.hpp"
+#include "gateway/messages/message_renderer.hpp"
 
 namespace resalehub {
 namespace {

@@ -3,7 +3,7 @@
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/one_time_code.hpp"
 #include "gateway/api/accounts/openid_client.hpp"
-#include "gateway/api/shared/message_renderer.hpp"
+#include "gateway/messages/message_renderer.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {

@@ -2,11 +2,11 @@
 // discoverable, and its user handle is the id of its account.
 
 #include "gateway/api/accounts/sign_in.hpp"
-#include "gateway/api/shared/message_renderer.hpp"
 #include "gateway/auth/attestation.hpp"
 #include "gateway/auth/base64url.hpp"
 #include "gateway/auth/public_key.hpp"
 #include "gateway/auth/webauthn.hpp"
+#include "gateway/messages/message_renderer.hpp"
 #include "gateway/routing/fresh_proof.hpp"
 #include "gateway/routing/route_templates.hpp"
 

@@ -6,16 +6,16 @@
 #include <array>
 
 #include "actors/accounts/email_claim.hpp"
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/market/active_settings.hpp"
 #include "actors/trade/cart.hpp"
 #include "base/text.hpp"
 #include "gateway/api/accounts/sign_in.hpp"
-#include "gateway/api/shared/message_values.hpp"
 #include "gateway/api/shared/screening.hpp"
 #include "gateway/auth/guest_token.hpp"
 #include "gateway/auth/refresh_token.hpp"
 #include "gateway/auth/session_cookies.hpp"
+#include "gateway/messages/message_values.hpp"
 #include "gateway/routing/authentication.hpp"
 #include "gateway/routing/authorization.hpp"
 #include "gateway/routing/fresh_proof.hpp"

@@ -3,9 +3,9 @@
 #include "gateway/api/accounts/sign_in.hpp"
 
 #include "actors/accounts/email_claim.hpp"
-#include "gateway/api/shared/message_renderer.hpp"
 #include "gateway/auth/authenticator_codes.hpp"
 #include "gateway/auth/webauthn.hpp"
+#include "gateway/messages/message_renderer.hpp"
 #include "gateway/routing/fresh_proof.hpp"
 #include "gateway/routing/route_templates.hpp"
 #include "gateway/server/await_callback.hpp"

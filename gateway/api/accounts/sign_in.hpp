@@ -2,7 +2,7 @@
 /// The steps that the ways to sign up and in have in common (docs/api/sign-in.md). Call them from a
 /// request's coroutine, and await them at once: they keep references to their arguments.
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/ports/messaging.hpp"
 #include "gateway/auth/signed_value.hpp"
 #include "gateway/routing/request_context.hpp"

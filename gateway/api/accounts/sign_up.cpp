@@ -4,8 +4,8 @@
 #include "actors/accounts/one_time_code.hpp"
 #include "base/log.hpp"
 #include "gateway/api/accounts/sign_in.hpp"
-#include "gateway/api/shared/message_renderer.hpp"
 #include "gateway/auth/json_members.hpp"
+#include "gateway/messages/message_renderer.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {

@@ -1,11 +1,11 @@
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 
 #include <algorithm>
 
 #include "gateway/api/accounts/sign_in.hpp"
-#include "gateway/api/shared/message_values.hpp"
 #include "gateway/api/shared/picture_files.hpp"
 #include "gateway/api/shared/screening.hpp"
+#include "gateway/messages/message_values.hpp"
 #include "gateway/routing/authorization.hpp"
 #include "gateway/routing/fresh_proof.hpp"
 #include "gateway/routing/route_templates.hpp"

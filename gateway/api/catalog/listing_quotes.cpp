@@ -1,8 +1,8 @@
 #include "gateway/api/catalog/listing_quotes.hpp"
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "gateway/api/shared/screening.hpp"
 
 namespace resalehub {

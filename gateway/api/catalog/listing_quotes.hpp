@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/trade/coupons/coupon.hpp"
 #include "actors/trade/sale_line.hpp"
 #include "gateway/routing/request_context.hpp"

@@ -8,7 +8,7 @@
 
 #include "actors/catalog/picture.hpp"
 #include "config/options.hpp"
-#include "gateway/auth/worker_pool.hpp"
+#include "gateway/server/worker_pool.hpp"
 
 namespace resalehub {
 

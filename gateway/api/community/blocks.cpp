@@ -1,4 +1,4 @@
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/community/room_list.hpp"
 #include "gateway/routing/route_templates.hpp"
 

@@ -5,7 +5,7 @@
 #include "actors/community/dispute_evidence.hpp"
 #include "actors/community/room.hpp"
 #include "actors/entity/row_key.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "gateway/api/shared/screening.hpp"
 
 namespace resalehub {

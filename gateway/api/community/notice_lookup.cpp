@@ -4,11 +4,11 @@
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/community/room.hpp"
-#include "actors/trade/checkout.hpp"
-#include "actors/trade/order.hpp"
-#include "base/format_codec.hpp"
+#include "actors/trade/checkout/checkout.hpp"
+#include "actors/trade/order/order.hpp"
+#include "base/encoding/format_codec.hpp"
 
 namespace resalehub {
 namespace {

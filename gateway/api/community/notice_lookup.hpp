@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "gateway/api/shared/message_facts.hpp"
+#include "gateway/messages/message_facts.hpp"
 #include "gateway/routing/loop_state.hpp"
 
 namespace resalehub {

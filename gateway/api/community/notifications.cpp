@@ -4,10 +4,10 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "gateway/api/community/notice_lookup.hpp"
-#include "gateway/api/shared/message_renderer.hpp"
-#include "gateway/api/shared/message_texts.hpp"
 #include "gateway/auth/base64url.hpp"
 #include "gateway/auth/web_push_crypto.hpp"
+#include "gateway/messages/message_renderer.hpp"
+#include "gateway/messages/message_texts.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 

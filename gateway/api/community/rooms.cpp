@@ -4,7 +4,7 @@
 
 #include "actors/community/room_list.hpp"
 #include "actors/entity/row_key.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/api/community/deal_thread.hpp"
 #include "gateway/api/shared/picture_files.hpp"

@@ -1,7 +1,7 @@
-#include "actors/ports/sandbox_outbox.hpp"
+#include "actors/sandbox/sandbox_outbox.hpp"
 
 #include "gateway/api/community/notice_lookup.hpp"
-#include "gateway/api/shared/message_renderer.hpp"
+#include "gateway/messages/message_renderer.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/described.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub {
 

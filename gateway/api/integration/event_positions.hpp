@@ -2,7 +2,7 @@
 /// Tells readers of events about a restore, after which the numbers of the lost events are used
 /// again. Call the functions on the request's loop.
 
-#include "base/json_write.hpp"
+#include "base/encoding/json_write.hpp"
 #include "gateway/routing/request_context.hpp"
 
 namespace resalehub {

@@ -7,13 +7,13 @@
 #include <cstdio>
 #include <utility>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/community/room.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/integration/event_log.hpp"
 #include "actors/trade/cart.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "base/trace_context.hpp"
 #include "gateway/api/community/rooms.hpp"
 #include "gateway/api/integration/event_reading.hpp"

@@ -10,7 +10,7 @@
 
 #include "actors/community/room.hpp"
 #include "actors/entity/entity.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "base/result.hpp"
 #include "base/time.hpp"
 #include "gateway/routing/live_channels.hpp"

@@ -9,7 +9,7 @@
 #include <iterator>
 #include <utility>
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "gateway/api/live/live_connection.hpp"
 #include "gateway/auth/ticket.hpp"
 #include "gateway/routing/authentication.hpp"

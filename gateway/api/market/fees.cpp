@@ -1,6 +1,6 @@
 #include "actors/market/fees.hpp"
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/market/settings_check.hpp"
 #include "actors/trade/fee_preview.hpp"
 #include "gateway/routing/entity_lists.hpp"

@@ -1,6 +1,6 @@
 // Routes for the first steps of a market: its first owner, and the checklist for going live.
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/market/active_settings.hpp"
 #include "actors/market/legal_pages.hpp"
 #include "actors/market/market.hpp"
@@ -12,8 +12,8 @@
 #include "gateway/api/market/market_examples.hpp"
 #include "gateway/api/market/setup_link.hpp"
 #include "gateway/auth/signed_value.hpp"
-#include "gateway/auth/worker_pool.hpp"
 #include "gateway/routing/route_templates.hpp"
+#include "gateway/server/worker_pool.hpp"
 
 namespace resalehub {
 namespace {

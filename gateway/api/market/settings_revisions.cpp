@@ -9,7 +9,7 @@
 #include "gateway/api/market/market_examples.hpp"
 #include "gateway/api/market/storefront.hpp"
 #include "gateway/api/shared/change_report.hpp"
-#include "gateway/api/shared/message_checks.hpp"
+#include "gateway/messages/message_checks.hpp"
 #include "gateway/routing/authorization.hpp"
 #include "gateway/routing/route_templates.hpp"
 

@@ -1,8 +1,8 @@
 #include "actors/verify/invariants.hpp"
 #include "actors/verify/verifier.hpp"
-#include "gateway/auth/worker_pool.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
+#include "gateway/server/worker_pool.hpp"
 #include "storage/scratch_folder.hpp"
 
 namespace resalehub {

@@ -1,13 +1,13 @@
 #include <algorithm>
 #include <map>
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/market/active_settings.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/money/payout.hpp"
 #include "actors/money/payout_account.hpp"
-#include "actors/ports/sandbox_payout.hpp"
+#include "actors/sandbox/sandbox_payout.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"

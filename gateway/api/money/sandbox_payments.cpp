@@ -1,5 +1,5 @@
 #include "actors/entity/row_key.hpp"
-#include "actors/ports/sandbox_payment.hpp"
+#include "actors/sandbox/sandbox_payment.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 

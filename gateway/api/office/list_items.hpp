@@ -2,10 +2,10 @@
 /// The items of the staff's lists as clients get them: as JSON in a page, and as lines of a CSV
 /// file. Used on the request's loop.
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/money/payout.hpp"
 #include "actors/trade/coupons/coupon.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "gateway/api/office/list_reader.hpp"
 #include "gateway/api/shared/download.hpp"
 

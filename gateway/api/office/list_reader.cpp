@@ -8,7 +8,7 @@
 #include "actors/money/earning.hpp"
 #include "actors/money/payout.hpp"
 #include "actors/trade/coupons/coupon.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "search/words.hpp"
 
 namespace resalehub::staff_list {

@@ -8,7 +8,7 @@
 #include "actors/staff/moderation_case.hpp"
 #include "actors/staff/restriction.hpp"
 #include "actors/staff/support_ticket.hpp"
-#include "actors/trade/dispute.hpp"
+#include "actors/trade/dispute/dispute.hpp"
 #include "gateway/api/office/overview_sums.hpp"
 #include "gateway/routing/route_templates.hpp"
 

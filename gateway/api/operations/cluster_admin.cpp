@@ -9,7 +9,7 @@
 #include "actors/runtime/inspection/causal_trace.hpp"
 #include "actors/runtime/inspection/inspection.hpp"
 #include "base/text.hpp"
-#include "cluster/node/move_step.hpp"
+#include "cluster/node/moves/move_step.hpp"
 #include "cluster/placement/controller.hpp"
 #include "config/metric.hpp"
 #include "gateway/api/operations/cluster_admin_views.hpp"

@@ -7,7 +7,7 @@
 #include <set>
 #include <span>
 
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "gateway/api/search_aids/towns.hpp"
 #include "search/words.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "gateway/api/search_aids/geonames_zip.hpp"
 #include "gateway/api/search_aids/place_index.hpp"
-#include "gateway/auth/worker_pool.hpp"
+#include "gateway/server/worker_pool.hpp"
 
 namespace resalehub {
 namespace {

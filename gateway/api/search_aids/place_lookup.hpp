@@ -2,7 +2,7 @@
 /// Finds the places that a person means, in the rows of the gazetteer. The nearest replicas may
 /// answer. Call the functions on the given loop.
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "gateway/api/search_aids/place_index.hpp"
 #include "gateway/routing/loop_state.hpp"
 

@@ -1,6 +1,6 @@
 #include "gateway/api/shared/change_report.hpp"
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/market/active_settings.hpp"
 #include "base/log.hpp"
 

@@ -1,6 +1,6 @@
 #include "gateway/api/shared/download.hpp"
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "base/log.hpp"
 #include "gateway/api/shared/change_report.hpp"
 

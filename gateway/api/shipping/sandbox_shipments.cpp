@@ -1,4 +1,4 @@
-#include "actors/ports/sandbox_carrier.hpp"
+#include "actors/sandbox/sandbox_carrier.hpp"
 #include "actors/shipping/shipment.hpp"
 #include "gateway/routing/route_templates.hpp"
 

@@ -1,8 +1,8 @@
 #include "gateway/api/staff/moderation_cases.hpp"
 
 #include "actors/accounts/picture_use.hpp"
-#include "actors/accounts/user.hpp"
-#include "actors/catalog/listing.hpp"
+#include "actors/accounts/user/user.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/community/room.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"

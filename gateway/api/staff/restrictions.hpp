@@ -2,7 +2,7 @@
 /// How a moderator's request to suspend or ban an account becomes a command with a statement of
 /// reasons. Used by the request's coroutine only.
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "gateway/routing/request_context.hpp"
 
 namespace resalehub {

@@ -1,7 +1,7 @@
 // Routes with which staff and operators find accounts, give roles, suspend and ban.
 
 #include "actors/accounts/email_claim.hpp"
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/refusals.hpp"
 #include "gateway/api/staff/restrictions.hpp"
 #include "gateway/routing/entity_lists.hpp"

@@ -2,7 +2,7 @@
 /// The steps that the routes for people without a session have in common: the limits, and the check
 /// of a secret link. Used by the request's coroutine only.
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/staff/visitor_mail.hpp"
 #include "gateway/routing/request_context.hpp"
 

@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/catalog/delivery_ways.hpp"
 #include "actors/market/active_settings.hpp"
 #include "actors/market/delivery_table.hpp"

@@ -1,6 +1,6 @@
 #include "actors/trade/cart.hpp"
-#include "actors/trade/checkout.hpp"
-#include "actors/trade/offer.hpp"
+#include "actors/trade/checkout/checkout.hpp"
+#include "actors/trade/offer/offer.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/api/money/declines.hpp"
 #include "gateway/api/trade/bundle_discounts.hpp"

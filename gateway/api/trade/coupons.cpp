@@ -3,7 +3,7 @@
 
 #include "gateway/api/trade/coupons.hpp"
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/market/active_settings.hpp"
 #include "base/text.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"

@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "actors/trade/offer.hpp"
+#include "actors/trade/offer/offer.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/api/shared/screening.hpp"
 #include "gateway/routing/entity_lists.hpp"

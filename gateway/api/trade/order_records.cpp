@@ -1,6 +1,6 @@
 #include "gateway/api/trade/order_records.hpp"
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/entity/row_key.hpp"
 #include "base/text.hpp"
 #include "gateway/api/catalog/media.hpp"

@@ -3,7 +3,7 @@
 /// and the seller's address for returns. For the routes of orders and disputes; call the coroutines
 /// on the request's loop.
 
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "gateway/routing/request_context.hpp"
 
 namespace resalehub {

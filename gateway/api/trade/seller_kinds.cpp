@@ -4,7 +4,7 @@
 
 #include "actors/entity/row_key.hpp"
 #include "actors/market/active_settings.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "gateway/api/trade/order_records.hpp"
 #include "gateway/routing/route_templates.hpp"
 

@@ -2,7 +2,7 @@
 /// Reads what sellers have declared about themselves, for checkouts and orders. Call all functions
 /// on the request's loop.
 
-#include "actors/trade/checkout.hpp"
+#include "actors/trade/checkout/checkout.hpp"
 #include "gateway/routing/request_context.hpp"
 #include "gateway/routing/route.hpp"
 

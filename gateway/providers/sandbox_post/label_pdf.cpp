@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <memory>
 
-#include "actors/ports/sandbox_carrier.hpp"
+#include "actors/sandbox/sandbox_carrier.hpp"
 #include "base/text.hpp"
 
 namespace resalehub::sandbox_post {

@@ -1,6 +1,6 @@
 #include "gateway/providers/sandbox_post/port.hpp"
 
-#include "actors/runtime/ports/sandbox_ports.hpp"
+#include "actors/sandbox/sandbox_ports.hpp"
 #include "gateway/providers/sandbox_post/label_pdf.hpp"
 
 namespace resalehub::sandbox_post {

@@ -1,6 +1,6 @@
 #pragma once
 /// The port "carrier" of a node without a real provider. It draws labels and invents pick-up
-/// points, and passes all other calls to the entity of actors/ports/sandbox_carrier.hpp. Any
+/// points, and passes all other calls to the entity of actors/sandbox/sandbox_carrier.hpp. Any
 /// thread.
 
 #include <memory>

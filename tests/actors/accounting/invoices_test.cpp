@@ -9,7 +9,7 @@
 #include "actors/market/market.hpp"
 #include "actors/money/ledger.hpp"
 #include "actors/ports/index_rows.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/market_facts.hpp"
 

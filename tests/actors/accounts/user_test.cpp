@@ -1,4 +1,4 @@
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 
 #include "actors/accounts/deletion.hpp"
 #include "actors/accounts/email_claim.hpp"

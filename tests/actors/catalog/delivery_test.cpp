@@ -1,5 +1,5 @@
 #include "actors/catalog/delivery_ways.hpp"
-#include "actors/catalog/listing_check.hpp"
+#include "actors/catalog/listing/listing_check.hpp"
 #include "actors/market/active_settings.hpp"
 #include "tests/actors/catalog/sample_market.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/catalog/listing_adoption.hpp"
+#include "actors/catalog/listing/listing_adoption.hpp"
 
 #include "actors/catalog/search.hpp"
 #include "tests/actors/catalog/sample_market.hpp"

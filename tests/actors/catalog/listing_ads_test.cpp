@@ -1,4 +1,4 @@
-#include "actors/catalog/listing_batch.hpp"
+#include "actors/catalog/listing/listing_batch.hpp"
 #include "tests/actors/catalog/sample_market.hpp"
 #include "tests/support/every_entity.hpp"
 

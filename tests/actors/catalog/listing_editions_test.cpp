@@ -1,4 +1,4 @@
-#include "actors/catalog/listing_editions.hpp"
+#include "actors/catalog/listing/listing_editions.hpp"
 
 #include "actors/accounts/picture_use.hpp"
 #include "actors/entity/row_key.hpp"

@@ -1,4 +1,4 @@
-#include "actors/catalog/listing_check.hpp"
+#include "actors/catalog/listing/listing_check.hpp"
 #include "actors/market/field_check.hpp"
 #include "actors/market/fields.hpp"
 #include "tests/actors/catalog/sample_market.hpp"

@@ -1,6 +1,6 @@
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 
-#include "actors/catalog/listing_batch.hpp"
+#include "actors/catalog/listing/listing_batch.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity_kinds.hpp"

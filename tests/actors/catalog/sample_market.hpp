@@ -1,7 +1,7 @@
 #pragma once
 /// A market for the tests of fields and classified ads, and listings in it.
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/market/presets.hpp"
 #include "tests/support/given.hpp"
 

@@ -1,7 +1,7 @@
 #include "actors/catalog/vacation.hpp"
 
-#include "actors/catalog/listing.hpp"
-#include "actors/catalog/listing_batch.hpp"
+#include "actors/catalog/listing/listing.hpp"
+#include "actors/catalog/listing/listing_batch.hpp"
 #include "tests/support/entity_simulator.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"

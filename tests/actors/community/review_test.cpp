@@ -1,4 +1,4 @@
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "tests/support/entity_simulator.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/sample_review.hpp"

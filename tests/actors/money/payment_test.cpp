@@ -2,7 +2,7 @@
 
 #include "actors/money/payment_books.hpp"
 #include "actors/money/payment_flow.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 

@@ -3,7 +3,7 @@
 #include "actors/money/earning.hpp"
 #include "actors/money/payout.hpp"
 #include "actors/money/payout_account.hpp"
-#include "actors/ports/sandbox_payout.hpp"
+#include "actors/sandbox/sandbox_payout.hpp"
 #include "tests/support/entity_simulator.hpp"
 #include "tests/support/given.hpp"
 

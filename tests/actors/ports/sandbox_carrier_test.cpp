@@ -1,4 +1,4 @@
-#include "actors/ports/sandbox_carrier.hpp"
+#include "actors/sandbox/sandbox_carrier.hpp"
 
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"

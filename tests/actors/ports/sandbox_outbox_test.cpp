@@ -1,4 +1,4 @@
-#include "actors/ports/sandbox_outbox.hpp"
+#include "actors/sandbox/sandbox_outbox.hpp"
 
 #include "tests/support/every_entity.hpp"
 

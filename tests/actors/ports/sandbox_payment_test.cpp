@@ -1,4 +1,4 @@
-#include "actors/ports/sandbox_payment.hpp"
+#include "actors/sandbox/sandbox_payment.hpp"
 
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"

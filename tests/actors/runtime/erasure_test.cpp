@@ -6,7 +6,7 @@
 #include "actors/integration/event_log.hpp"
 #include "actors/integration/webhook_endpoint.hpp"
 #include "actors/money/balance.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/support/marketplace_fixture.hpp"
 #include "tests/support/stored_text.hpp"
 

@@ -1,8 +1,8 @@
 #include <catch2/catch.hpp>
 
-#include "actors/ports/sandbox_payment.hpp"
-#include "actors/ports/sandbox_payout.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/sandbox/sandbox_payment.hpp"
+#include "actors/sandbox/sandbox_payout.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/support/marketplace_fixture.hpp"
 
 namespace resalehub::testing {

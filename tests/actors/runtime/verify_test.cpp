@@ -8,7 +8,7 @@
 #include "actors/money/payout.hpp"
 #include "actors/promotion/campaign.hpp"
 #include "actors/runtime/inspection/entity_audit.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/storage/store_samples.hpp"
 #include "tests/support/marketplace_fixture.hpp"
 #include "tests/support/sample_review.hpp"

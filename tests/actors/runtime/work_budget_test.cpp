@@ -4,7 +4,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/actors/market/fee_samples.hpp"
 #include "tests/support/marketplace_fixture.hpp"
 

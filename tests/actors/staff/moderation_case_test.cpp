@@ -1,6 +1,6 @@
 #include "actors/staff/moderation_case.hpp"
 
-#include "actors/accounts/user_access.hpp"
+#include "actors/accounts/user/user_access.hpp"
 #include "actors/market/presets.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"

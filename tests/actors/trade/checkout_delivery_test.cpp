@@ -1,7 +1,7 @@
 // The shipments of a checkout follow the buyer's country.
 
 #include "actors/market/presets.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/actors/trade/checkout_given.hpp"
 
 namespace resalehub::checkout {

@@ -6,8 +6,8 @@
 
 #include "actors/money/payment.hpp"
 #include "actors/trade/cart.hpp"
-#include "actors/trade/checkout.hpp"
-#include "actors/trade/checkout_saga.hpp"
+#include "actors/trade/checkout/checkout.hpp"
+#include "actors/trade/checkout/checkout_saga.hpp"
 #include "tests/support/every_entity.hpp"
 
 namespace resalehub::checkout {

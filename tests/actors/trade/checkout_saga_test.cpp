@@ -1,5 +1,5 @@
-#include "actors/catalog/listing.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/catalog/listing/listing.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/actors/trade/checkout_given.hpp"
 
 namespace resalehub::checkout {

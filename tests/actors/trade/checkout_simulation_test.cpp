@@ -1,14 +1,14 @@
 #include <catch2/catch.hpp>
 
 #include "actors/accounts/email_claim.hpp"
-#include "actors/accounts/user.hpp"
-#include "actors/catalog/listing.hpp"
+#include "actors/accounts/user/user.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/money/payment.hpp"
-#include "actors/ports/sandbox_payment.hpp"
+#include "actors/sandbox/sandbox_payment.hpp"
 #include "actors/trade/cart.hpp"
-#include "actors/trade/checkout.hpp"
-#include "actors/trade/order.hpp"
-#include "base/message_pack.hpp"
+#include "actors/trade/checkout/checkout.hpp"
+#include "actors/trade/order/order.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "tests/support/entity_simulator.hpp"
 #include "tests/support/given.hpp"
 

@@ -1,5 +1,5 @@
 #include "actors/entity/row_key.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/actors/market/fee_samples.hpp"
 #include "tests/actors/trade/checkout_given.hpp"
 #include "tests/support/transitions.hpp"

@@ -1,9 +1,9 @@
-#include "actors/trade/dispute.hpp"
+#include "actors/trade/dispute/dispute.hpp"
 
 #include "actors/accounts/picture_use.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/ports/index_rows.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 

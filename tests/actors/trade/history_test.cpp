@@ -2,9 +2,9 @@
 
 #include "actors/entity/row_key.hpp"
 #include "actors/money/earning.hpp"
-#include "actors/trade/history/checkout_adoption.hpp"
-#include "actors/trade/history/order_adoption.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/checkout/checkout_adoption.hpp"
+#include "actors/trade/order/order.hpp"
+#include "actors/trade/order/order_adoption.hpp"
 #include "tests/actors/trade/checkout_given.hpp"
 
 namespace resalehub {

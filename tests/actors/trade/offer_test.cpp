@@ -1,6 +1,6 @@
-#include "actors/trade/offer.hpp"
+#include "actors/trade/offer/offer.hpp"
 
-#include "actors/trade/offer_items.hpp"
+#include "actors/trade/offer/offer_items.hpp"
 #include "tests/actors/market/fee_samples.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"

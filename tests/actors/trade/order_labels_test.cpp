@@ -1,6 +1,6 @@
 #include "actors/money/balance.hpp"
 #include "actors/shipping/shipment.hpp"
-#include "actors/trade/order_amounts.hpp"
+#include "actors/trade/order/order_amounts.hpp"
 #include "tests/support/given.hpp"
 #include "tests/support/market_facts.hpp"
 

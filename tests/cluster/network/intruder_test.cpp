@@ -8,7 +8,7 @@
 #include <memory>
 #include <optional>
 
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "cluster/network/link_frames.hpp"
 #include "tests/cluster/network/links_fixture.hpp"
 #include "tests/cluster/network/relay.hpp"

@@ -1,6 +1,6 @@
 #include "cluster/placement/controller.hpp"
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "tests/support/every_entity.hpp"
 
 namespace resalehub::controller {

@@ -4,7 +4,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "tests/support/manual_reader.hpp"
 #include "tests/support/simulated_node.hpp"

@@ -9,7 +9,7 @@
 
 #include <stdexcept>
 
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 #include "tests/simulation/kit/interposer.hpp"
 #include "tests/simulation/workload.hpp"
 

@@ -8,13 +8,13 @@
 #include <cstdlib>
 #include <fstream>
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/community/room.hpp"
 #include "actors/money/payout_account.hpp"
-#include "actors/ports/sandbox_payout.hpp"
-#include "actors/trade/checkout.hpp"
-#include "actors/trade/order.hpp"
-#include "base/json.hpp"
+#include "actors/sandbox/sandbox_payout.hpp"
+#include "actors/trade/checkout/checkout.hpp"
+#include "actors/trade/order/order.hpp"
+#include "base/encoding/json.hpp"
 #include "tests/simulation/kit/test_cluster.hpp"
 #include "tests/support/market_facts.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/community/room.hpp"
 #include "actors/runtime/feed/audit_log.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"

@@ -4,7 +4,7 @@
 
 #include "actors/ports/picture_download.hpp"
 #include "actors/runtime/request.hpp"
-#include "base/message_pack.hpp"
+#include "base/encoding/message_pack.hpp"
 
 namespace resalehub::simulation {
 

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "actors/trade/cart.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 

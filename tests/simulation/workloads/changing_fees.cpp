@@ -4,7 +4,7 @@
 
 #include "actors/market/fees.hpp"
 #include "actors/trade/fee_preview.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub::simulation {
 namespace {

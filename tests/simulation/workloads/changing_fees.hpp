@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "actors/market/settings.hpp"
-#include "actors/trade/checkout.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/checkout/checkout.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/simulation/simulated_cluster.hpp"
 #include "tests/support/market_facts.hpp"
 

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "actors/accounts/email_claim.hpp"
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 

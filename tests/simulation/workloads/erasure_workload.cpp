@@ -6,7 +6,7 @@
 #include <map>
 
 #include "actors/accounts/deletion.hpp"
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/community/room.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"

@@ -6,9 +6,9 @@
 #include <map>
 #include <set>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/entity/row_key.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "search/client.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"

@@ -8,7 +8,7 @@
 
 #include "actors/catalog/question.hpp"
 #include "actors/community/inbox.hpp"
-#include "actors/ports/sandbox_outbox.hpp"
+#include "actors/sandbox/sandbox_outbox.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 

@@ -4,7 +4,7 @@
 
 #include "actors/money/books_comparison.hpp"
 #include "actors/money/ledger.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "tests/simulation/workloads/shopping.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 

@@ -4,7 +4,7 @@
 
 #include "actors/catalog/question.hpp"
 #include "actors/staff/moderation_case.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 

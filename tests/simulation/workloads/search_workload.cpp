@@ -5,7 +5,7 @@
 
 #include <cstdlib>
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "search/client.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"

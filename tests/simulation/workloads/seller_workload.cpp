@@ -7,7 +7,7 @@
 #include "actors/catalog/import_job.hpp"
 #include "actors/money/balance.hpp"
 #include "actors/promotion/campaign.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 

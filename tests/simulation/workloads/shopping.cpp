@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <array>
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/money/payment.hpp"
 #include "actors/trade/cart.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub::simulation {
 namespace {

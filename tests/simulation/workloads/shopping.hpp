@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "actors/catalog/listing.hpp"
-#include "actors/ports/sandbox_payment.hpp"
-#include "actors/trade/checkout.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/catalog/listing/listing.hpp"
+#include "actors/sandbox/sandbox_payment.hpp"
+#include "actors/trade/checkout/checkout.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 
 namespace resalehub::simulation {

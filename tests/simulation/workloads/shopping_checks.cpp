@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity_kinds.hpp"
 #include "actors/money/earning.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "tests/simulation/workloads/shopping.hpp"
 
 namespace resalehub::simulation {

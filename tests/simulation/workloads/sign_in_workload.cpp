@@ -9,9 +9,9 @@
 #include "actors/accounts/deletion.hpp"
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/one_time_code.hpp"
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/integration/webhook_endpoint.hpp"
-#include "base/format_codec.hpp"
+#include "base/encoding/format_codec.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 

@@ -2,9 +2,9 @@
 // It reserves it, perhaps tries to pay, and begins again with another checkout. Checks that its own
 // earlier reservation never stands in its way, and that the piece is available in the end.
 
-#include "actors/catalog/listing.hpp"
-#include "actors/trade/checkout.hpp"
-#include "base/json.hpp"
+#include "actors/catalog/listing/listing.hpp"
+#include "actors/trade/checkout/checkout.hpp"
+#include "base/encoding/json.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 

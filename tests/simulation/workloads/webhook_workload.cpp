@@ -5,7 +5,7 @@
 
 #include <map>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/integration/event_view.hpp"
 #include "actors/integration/webhook_endpoint.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"

@@ -23,7 +23,7 @@ import { ProblemNote } from '../ui/problem';
 import { discountsQuery, nextTier, percentFor, percentOf, type Tier } from './bundle_link';
 import { conversationAfterOffer } from './conversation';
 
-/** As in actors/trade/offer.hpp. */
+/** As in actors/trade/offer/offer.hpp. */
 const bundleSizeMax = 20;
 
 const isOnSale = (one: Listing) => one.status === 'published' && one.available > 0 && !one.classified;

@@ -1,6 +1,6 @@
 #include "gateway/api/catalog/imports/adopted_pictures.hpp"
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "gateway/api/catalog/imports/picture_downloader.hpp"
 #include "gateway/api/catalog/imports/picture_urls.hpp"
 #include "gateway/api/catalog/picture_upload.hpp"

@@ -11,7 +11,7 @@
 #include <ranges>
 #include <set>
 
-#include "gateway/api/shared/message_icu.hpp"
+#include "gateway/messages/message_icu.hpp"
 
 namespace resalehub::code_pages {
 namespace {

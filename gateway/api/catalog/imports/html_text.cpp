@@ -5,7 +5,7 @@
 #include <ranges>
 
 #include "base/text.hpp"
-#include "gateway/api/shared/message_icu.hpp"
+#include "gateway/messages/message_icu.hpp"
 
 namespace resalehub {
 namespace {

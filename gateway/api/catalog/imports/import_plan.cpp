@@ -2,7 +2,7 @@
 
 #include <span>
 
-#include "actors/catalog/listing_check.hpp"
+#include "actors/catalog/listing/listing_check.hpp"
 #include "base/text.hpp"
 #include "gateway/api/catalog/imports/code_pages.hpp"
 #include "gateway/api/catalog/imports/import_threads.hpp"

@@ -4,7 +4,7 @@
 
 #include "actors/catalog/delivery_ways.hpp"
 #include "actors/market/delivery_table.hpp"
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "base/text.hpp"
 #include "base/utf8.hpp"
 #include "gateway/api/catalog/imports/csv.hpp"

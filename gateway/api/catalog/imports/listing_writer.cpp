@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "gateway/api/catalog/imports/csv.hpp"
 #include "gateway/api/catalog/imports/text_encoding.hpp"
 

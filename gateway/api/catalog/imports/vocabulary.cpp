@@ -7,7 +7,7 @@
 
 #include "base/text.hpp"
 #include "base/utf8.hpp"
-#include "gateway/api/shared/message_icu.hpp"
+#include "gateway/messages/message_icu.hpp"
 #include "search/words.hpp"
 
 namespace resalehub::listing_files {

@@ -6,7 +6,7 @@
 #include <map>
 #include <span>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "gateway/api/catalog/imports/field_cells.hpp"
 
 namespace resalehub::listing_files {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/format_codec.hpp"
+#include "base/encoding/format_codec.hpp"
 #include "gateway/api/catalog/imports/csv.hpp"
 #include "gateway/api/catalog/imports/sheet.hpp"
 

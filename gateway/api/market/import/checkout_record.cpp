@@ -1,6 +1,6 @@
 #include "gateway/api/market/import/checkout_record.hpp"
 
-#include "actors/trade/history/checkout_adoption.hpp"
+#include "actors/trade/checkout/checkout_adoption.hpp"
 #include "gateway/routing/request_context.hpp"
 
 namespace resalehub::market_import {

@@ -1,6 +1,6 @@
 #include "gateway/api/market/import/listing_record.hpp"
 
-#include "actors/catalog/listing_adoption.hpp"
+#include "actors/catalog/listing/listing_adoption.hpp"
 #include "gateway/api/market/import/person_record.hpp"
 #include "gateway/api/search_aids/place_lookup.hpp"
 #include "gateway/routing/request_context.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 /// The record of a listing in a market file. record.hpp says who calls the functions.
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "gateway/api/market/import/record.hpp"
 
 namespace resalehub::market_import {

@@ -1,9 +1,9 @@
 #include "gateway/api/market/import/order_record.hpp"
 
 #include "actors/market/delivery_table.hpp"
-#include "actors/trade/history/order_adoption.hpp"
-#include "actors/trade/history/past_lines.hpp"
-#include "actors/trade/order_amounts.hpp"
+#include "actors/trade/order/order_adoption.hpp"
+#include "actors/trade/order/order_amounts.hpp"
+#include "actors/trade/past_lines.hpp"
 #include "gateway/api/market/import/listing_record.hpp"
 #include "gateway/api/market/import/person_record.hpp"
 #include "gateway/routing/request_context.hpp"

@@ -2,7 +2,7 @@
 /// The record `order` of a market file: a past order, which is history outside the ledger. See
 /// record.hpp for the functions.
 
-#include "actors/trade/order.hpp"
+#include "actors/trade/order/order.hpp"
 #include "gateway/api/market/import/record.hpp"
 
 namespace resalehub::market_import {

@@ -2,8 +2,8 @@
 
 #include "actors/accounts/email_claim.hpp"
 #include "actors/market/active_settings.hpp"
-#include "gateway/api/shared/message_values.hpp"
 #include "gateway/auth/password_formats.hpp"
+#include "gateway/messages/message_values.hpp"
 #include "gateway/routing/request_context.hpp"
 
 namespace resalehub::market_import {

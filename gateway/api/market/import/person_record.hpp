@@ -2,7 +2,7 @@
 /// The record `person` of a market file (record.hpp), which becomes an account. A person whose
 /// address an account here has verified becomes that account.
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "gateway/api/market/import/record.hpp"
 
 namespace resalehub::market_import {

@@ -1,6 +1,6 @@
 #include "gateway/api/market/import/record_kinds.hpp"
 
-#include "base/schema.hpp"
+#include "base/encoding/schema.hpp"
 #include "gateway/api/market/import/cart_record.hpp"
 #include "gateway/api/market/import/checkout_record.hpp"
 #include "gateway/api/market/import/conversation_record.hpp"

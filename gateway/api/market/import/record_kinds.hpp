@@ -2,7 +2,7 @@
 /// The functions of each type of record (record.hpp), for code that treats all types alike: the
 /// command `market import`, the routes behind it, and the schema. Any thread may read the table.
 
-#include "base/json.hpp"
+#include "base/encoding/json.hpp"
 #include "gateway/api/market/import/record.hpp"
 
 namespace resalehub {

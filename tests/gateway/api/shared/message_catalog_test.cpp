@@ -3,9 +3,9 @@
 
 #include "actors/community/notification_rules.hpp"
 #include "actors/entity_kinds.hpp"
-#include "gateway/api/shared/message_catalog.hpp"
-#include "gateway/api/shared/message_files.hpp"
-#include "gateway/api/shared/message_format.hpp"
+#include "gateway/messages/message_catalog.hpp"
+#include "gateway/messages/message_files.hpp"
+#include "gateway/messages/message_format.hpp"
 #include "gateway/routing/openapi_examples.hpp"
 
 namespace resalehub {

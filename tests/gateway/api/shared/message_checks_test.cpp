@@ -1,9 +1,9 @@
-#include "gateway/api/shared/message_checks.hpp"
+#include "gateway/messages/message_checks.hpp"
 
 #include <catch2/catch.hpp>
 
 #include "actors/market/presets.hpp"
-#include "gateway/api/shared/message_catalog.hpp"
+#include "gateway/messages/message_catalog.hpp"
 
 namespace resalehub {
 namespace {

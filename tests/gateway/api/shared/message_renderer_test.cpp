@@ -1,4 +1,4 @@
-#include "gateway/api/shared/message_renderer.hpp"
+#include "gateway/messages/message_renderer.hpp"
 
 #include <catch2/catch.hpp>
 

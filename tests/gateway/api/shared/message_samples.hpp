@@ -2,8 +2,8 @@
 /// A market and notices for the tests of messages.
 
 #include "actors/market/presets.hpp"
-#include "gateway/api/shared/message_files.hpp"
-#include "gateway/api/shared/message_texts.hpp"
+#include "gateway/messages/message_files.hpp"
+#include "gateway/messages/message_texts.hpp"
 
 namespace resalehub::message_samples {
 

@@ -1,6 +1,6 @@
 #include <catch2/catch.hpp>
 
-#include "base/format_codec.hpp"
+#include "base/encoding/format_codec.hpp"
 #include "tests/gateway/api/shared/message_samples.hpp"
 
 namespace resalehub::message_samples {

@@ -1,4 +1,4 @@
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "tests/gateway/api/community/chat_fixture.hpp"
 
 using namespace resalehub;

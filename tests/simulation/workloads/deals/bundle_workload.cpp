@@ -5,10 +5,10 @@
 
 #include <deque>
 
-#include "actors/trade/checkout.hpp"
-#include "actors/trade/offer.hpp"
-#include "actors/trade/order.hpp"
-#include "base/json.hpp"
+#include "actors/trade/checkout/checkout.hpp"
+#include "actors/trade/offer/offer.hpp"
+#include "actors/trade/order/order.hpp"
+#include "base/encoding/json.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 

@@ -7,13 +7,13 @@
 
 #include <deque>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/catalog/picture.hpp"
 #include "actors/community/inbox.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/staff/approval.hpp"
-#include "actors/trade/checkout.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/checkout/checkout.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 

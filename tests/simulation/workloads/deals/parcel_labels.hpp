@@ -6,10 +6,10 @@
 #include <deque>
 #include <string>
 
-#include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/market/settings.hpp"
-#include "actors/ports/sandbox_carrier.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/sandbox/sandbox_carrier.hpp"
+#include "actors/trade/order/order.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/support/market_facts.hpp"
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <string>
 
-#include "actors/trade/order.hpp"
-#include "base/json.hpp"
+#include "actors/trade/order/order.hpp"
+#include "base/encoding/json.hpp"
 
 namespace resalehub::simulation {
 

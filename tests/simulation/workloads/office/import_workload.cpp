@@ -3,15 +3,15 @@
 // exist once, the listing must still be paused, nobody else may have a public event, the ledger
 // must not know the orders, and `verify` must be content.
 
-#include "actors/accounts/user.hpp"
-#include "actors/catalog/listing.hpp"
+#include "actors/accounts/user/user.hpp"
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/community/review.hpp"
 #include "actors/community/room.hpp"
 #include "actors/market/redirect.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/trade/cart.hpp"
-#include "actors/trade/order.hpp"
-#include "base/json.hpp"
+#include "actors/trade/order/order.hpp"
+#include "base/encoding/json.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 #include "tests/support/market_facts.hpp"

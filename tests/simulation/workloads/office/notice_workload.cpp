@@ -6,11 +6,11 @@
 #include <map>
 #include <set>
 
-#include "actors/accounts/user.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/catalog/question.hpp"
 #include "actors/community/inbox.hpp"
 #include "actors/entity/row_key.hpp"
-#include "actors/ports/sandbox_outbox.hpp"
+#include "actors/sandbox/sandbox_outbox.hpp"
 #include "actors/staff/content_notice.hpp"
 #include "actors/staff/restriction.hpp"
 #include "actors/staff/support_ticket.hpp"

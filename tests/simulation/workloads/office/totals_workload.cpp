@@ -10,9 +10,9 @@
 
 #include "actors/market/figure_names.hpp"
 #include "actors/market/presets.hpp"
-#include "actors/trade/checkout.hpp"
-#include "actors/trade/order.hpp"
-#include "base/json.hpp"
+#include "actors/trade/checkout/checkout.hpp"
+#include "actors/trade/order/order.hpp"
+#include "base/encoding/json.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 #include "tests/support/market_facts.hpp"

@@ -1,0 +1,265 @@
+#pragma once
+/// A negotiation about the price of a listing: buyer and seller propose amounts in turn, until one
+/// of them accepts or ends it. The offer has the slot of its listing. An offer for a bundle covers
+/// one piece each of several listings of one seller, and its amounts are for all of them together.
+///
+/// An accepted offer reserves the stock at all its listings, or at none. For a checkout it then
+/// takes their place: it answers `hold`, `release` and `convert`, for one checkout at a time. The
+/// stock therefore never changes its holder, and stays reserved if a checkout ends unpaid. The
+/// offer does not expire while a checkout holds it, because the payment may succeed.
+
+#include <optional>
+#include <set>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/accounts/departure_commands.hpp"
+#include "actors/catalog/listing/listing.hpp"
+#include "actors/entity/state_machine.hpp"
+#include "actors/trade/sale_line.hpp"
+
+namespace resalehub::offer {
+
+/// Limit of the proposals of both sides together.
+inline constexpr std::size_t rounds_max = 5;
+inline constexpr std::size_t bundle_size_max = 20;
+
+/// Returns the name of the index that lists a person's offers, newest first. The value of a row is
+/// the name of the person's role. The rows are in the slots of the sellers.
+std::string person_offers_index(const user_id& person);
+
+// -- request bodies -------------------------------------------------------------------------------
+
+struct make_body {
+  price amount;  ///< for one piece
+  std::optional<bounded_integer<1, line_quantity_max>> quantity = {};
+};
+struct bundle_body {
+  std::vector<id_text> listing_ids;
+  price amount;  ///< for all of them together
+};
+struct counter_body {
+  price amount;
+};
+RESALEHUB_DESCRIBE(make_body, amount, quantity)
+RESALEHUB_DESCRIBE(bundle_body, listing_ids, amount)
+RESALEHUB_DESCRIBE(counter_body, amount)
+
+// -- state ----------------------------------------------------------------------------------------
+
+enum class phase {
+  absent,
+  pending_seller,
+  pending_buyer,
+  accepting,     ///< waits until the listings have reserved the stock
+  accepted,      ///< the buyer can buy at the agreed price until `expires_at`
+  checking_out,  ///< a checkout holds the offer
+  ordered,
+  rejected,
+  withdrawn,
+  expired,
+  superseded,  ///< a listing is sold or closed, or a newer offer has replaced this one
+};
+BOOST_DESCRIBE_ENUM(phase, absent, pending_seller, pending_buyer, accepting, accepted, checking_out,
+                    ordered, rejected, withdrawn, expired, superseded)
+
+struct durations {
+  milliseconds response_ms;     ///< how long a proposal can be accepted
+  milliseconds reservation_ms;  ///< how long the accepted offer can be bought
+};
+/// A listing with the fee rules that hold for the offer's checkout. See `sale_line::fees`.
+struct item {
+  listing::quote listing;
+  std::optional<market::listing_fees> fees = {};
+};
+/// The facts that are fixed when the offer is made.
+struct subject {
+  offer_id id;
+  user_id buyer;
+  listing::quote listing;
+  std::int64_t quantity;
+  offer::durations durations;
+  std::optional<market::listing_fees> fees = {};  ///< of `listing`
+  std::vector<item> others = {};                  ///< the further listings of a bundle
+};
+struct proposal {
+  role by;
+  money amount;
+  instant at;
+};
+RESALEHUB_DESCRIBE(durations, response_ms, reservation_ms)
+RESALEHUB_DESCRIBE(item, listing, fees)
+RESALEHUB_DESCRIBE_GROUP(subject, id, buyer, listing, quantity, durations, fees, others)
+RESALEHUB_DESCRIBE(proposal, by, amount, at)
+
+struct state {
+  offer::subject subject;
+  offer::phase phase = phase::absent;
+  std::vector<proposal> proposals;  ///< the last one counts
+  instant expires_at;
+  std::uint32_t attempt = 0;  ///< round of the latest `hold` that was sent to the listings
+  request_id waiting;         ///< in the phase `accepting`: the request whose reply is deferred
+  std::optional<checkout_id> checkout;  ///< the checkout that holds or has bought the offer
+  std::uint32_t checkout_round = 0;
+  std::uint64_t version = 0;
+  /// In the phase `accepting`: the positions of the items that are reserved so far.
+  std::set<std::uint32_t> held_items = {};
+  since_format<8, instant> outages_until = {};  ///< see outage_rules.hpp
+  static constexpr std::string_view packed_only_if_set[] = {"others", "held_items"};
+};
+RESALEHUB_DESCRIBE(state, subject, phase, proposals, expires_at, attempt, waiting, checkout,
+                   checkout_round, version, held_items, outages_until)
+std::optional<instant> open_since(const state& s);
+effect deadline_timer(const state& s);
+
+// -- commands of buyer and seller: the reply is the view ------------------------------------------
+
+struct make {
+  make_body body;
+  listing::quote listing;
+  offer::durations durations;
+  std::vector<listing::quote> others = {};  ///< makes it a bundle
+};
+struct counter {
+  counter_body body;
+};
+/// The reply is deferred until the listings have answered. If one refuses to reserve the stock, the
+/// reply is its problem with its `listing_id`, and the offer is pending again.
+struct accept {};
+struct reject {};
+struct withdraw {};
+
+// -- other commands: the reply is empty -----------------------------------------------------------
+
+struct expire {
+  instant at;  ///< the value of `expires_at` for which the timer was set
+};
+using departure::end_trade;  ///< Withdraws the offer for a buyer or seller who cannot act.
+using listing::convert;
+using listing::hold;
+using listing::release;
+using listing::supersede;
+
+RESALEHUB_DESCRIBE(make, body, listing, durations, others)
+RESALEHUB_DESCRIBE(counter, body)
+RESALEHUB_DESCRIBE(expire, at)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct made {
+  offer::subject subject;
+  offer::proposal proposal;
+};
+struct countered {
+  offer::proposal proposal;
+};
+struct accepting_started {
+  request_id waiting;
+};
+struct item_held {  ///< Other items of the bundle are not reserved yet.
+  std::uint32_t position;
+};
+struct accepted {
+  instant expires_at;
+};
+struct returned_to_seller {};  ///< the stock could not be reserved when the seller accepted
+struct returned_to_buyer {};   ///< the stock could not be reserved when the buyer accepted
+struct checkout_attached {
+  checkout_id checkout;
+  std::uint32_t round;
+};
+struct checkout_detached {};
+struct ended {
+  offer::phase phase;
+  role by;
+};
+using event = std::variant<made, countered, accepting_started, accepted, returned_to_seller,
+                           returned_to_buyer, checkout_attached, checkout_detached, ended,
+                           item_held, outages_counted>;
+RESALEHUB_DESCRIBE(made, subject, proposal)
+RESALEHUB_DESCRIBE(countered, proposal)
+RESALEHUB_DESCRIBE(accepting_started, waiting)
+RESALEHUB_DESCRIBE(item_held, position)
+RESALEHUB_DESCRIBE(accepted, expires_at)
+RESALEHUB_DESCRIBE(checkout_attached, checkout, round)
+RESALEHUB_DESCRIBE(ended, phase, by)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};  ///< Sent by the buyer or the seller.
+/// Sent by the buyer of an accepted offer. In each quote of the reply, the price is the agreed one
+/// and the agreed quantity is available.
+struct read_items {};
+
+struct agreed_items {
+  std::vector<item> items;
+};
+RESALEHUB_DESCRIBE(agreed_items, items)
+
+/// For a bundle it names the first listing.
+struct summary {
+  resalehub::listing_id listing_id;
+  user_id buyer_id;
+  user_id seller_id;
+  std::string title;
+  money amount;  ///< the latest proposal, for one piece or for the whole bundle
+  std::int64_t quantity;
+  instant expires_at;
+};
+RESALEHUB_DESCRIBE_GROUP(summary, listing_id, buyer_id, seller_id, title, amount, quantity,
+                         expires_at)
+
+struct bundle_item {
+  resalehub::listing_id listing_id;
+  std::string title;
+  money list_price;
+  money amount;  ///< its share of the latest proposal
+};
+RESALEHUB_DESCRIBE(bundle_item, listing_id, title, list_price, amount)
+
+struct view {
+  offer_id id;
+  offer::summary summary;
+  person buyer;
+  person seller;
+  money list_price;
+  phase status;
+  std::uint64_t round;
+  std::vector<proposal> proposals;
+  std::optional<resalehub::checkout_id> checkout_id;
+  std::uint64_t version;
+  std::vector<std::string> allowed_actions;
+  money buyer_price = {};  ///< `amount` with the buyer's fee
+  /// For the seller: `amount` less the seller's fee. Empty for an offer from before data format 7.
+  std::optional<money> seller_gets = {};
+  std::vector<bundle_item> bundle = {};  ///< empty if the offer is for one listing
+};
+struct offer_updated {  ///< Body of the live message "offer.updated".
+  resalehub::offer_id offer_id;
+  phase status;
+};
+struct event_data {  ///< The data of the public events.
+  offer::summary summary;
+  role by;
+  /// As in the view. Both are empty for an offer from before data format 7.
+  std::optional<money> buyer_price = {};
+  std::optional<money> seller_gets = {};
+  std::optional<std::int64_t> bundle_size = {};  ///< empty if the offer is for one listing
+};
+RESALEHUB_DESCRIBE(view, id, summary, buyer, seller, list_price, status, round, proposals,
+                   checkout_id, version, allowed_actions, buyer_price, seller_gets, bundle)
+RESALEHUB_DESCRIBE(offer_updated, offer_id, status)
+RESALEHUB_DESCRIBE(event_data, summary, by, buyer_price, seller_gets, bundle_size)
+
+inline void fill_later_members(view& shown) {
+  if (shown.buyer_price == money{}) shown.buyer_price = shown.summary.amount;
+}
+
+RESALEHUB_PROTOCOL(
+    offer_id, view,
+    command_list<client_reply<view, make, counter, accept, reject, withdraw>,
+                 no_reply<expire, supersede, hold, release, convert, receive_answer, end_trade>>,
+    query_list<client_reply<view, read>, internal_reply<agreed_items, read_items>>)
+
+}  // namespace resalehub::offer

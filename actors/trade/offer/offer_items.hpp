@@ -1,0 +1,44 @@
+#pragma once
+/// The listings of an offer: their shares of a proposal, and the commands that reserve their stock.
+/// An item's position is 0 for `subject::listing`, and counts on through `subject::others`. For
+/// offer.cpp; pure functions.
+
+#include <vector>
+
+#include "actors/trade/offer/offer.hpp"
+
+namespace resalehub::offer {
+
+std::vector<item> items_of(const subject& about);
+/// Returns the price of one piece, or of the whole bundle, when the offer was made.
+money list_price_of(const subject& about);
+
+/// Returns the items at the latest proposal, with the offer's quantity as available. The amount is
+/// spread in proportion to the list prices, and the shares add up to it exactly.
+std::vector<item> items_at_latest_proposal(const state& s);
+
+struct amounts_after_fees {
+  money buyer_price;
+  money seller_gets;
+};
+/// Returns nothing for an offer from before data format 7, which has no fee rules.
+std::optional<amounts_after_fees> latest_proposal_after_fees(const state& s);
+
+/// Tells which `hold` an answer belongs to.
+struct hold_tag {
+  std::uint32_t round = 0;
+  std::uint32_t position = 0;
+};
+RESALEHUB_DESCRIBE(hold_tag, round, position)
+hold_tag read_hold_tag(const state& s, std::string_view tag);
+
+/// Reserves all items, in the round after `state::attempt`.
+void hold_items(const state& s, std::vector<effect>& effects);
+/// Releases the items that are known to be reserved.
+void release_items(const state& s, std::vector<effect>& effects);
+send release_item(const state& s, const hold_tag& held);
+void convert_items(const state& s, std::vector<effect>& effects);
+
+const listing_id& listing_at(const subject& about, std::uint32_t position);
+
+}  // namespace resalehub::offer

@@ -1,0 +1,725 @@
+#pragma once
+/// An order lists what one seller has sold in one purchase, and follows it until it is closed,
+/// cancelled or refunded (docs/market/orders.md). The checkout places it after the payment was
+/// captured. The buyer, the seller and operators act on it.
+///
+/// The order decides how much the buyer gets back, and the payment carries that out. Each item is
+/// refunded and restocked at most once. Only amounts that the payment has reported reach the
+/// ledger. An order of an earlier market is only a record (history/order_adoption.hpp).
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/accounts/departure_commands.hpp"
+#include "actors/accounts/user/user.hpp"
+#include "actors/catalog/shipping.hpp"
+#include "actors/entity/entity.hpp"
+#include "actors/entity/ids.hpp"
+#include "actors/entity/state_machine.hpp"
+#include "actors/money/ledger.hpp"
+#include "actors/money/payment.hpp"
+#include "actors/money/payment_reports.hpp"
+#include "actors/trade/dispute/dispute.hpp"
+#include "actors/trade/dispute/dispute_claim.hpp"
+#include "actors/trade/order/credit_state.hpp"
+#include "actors/trade/order/order_label_state.hpp"
+#include "actors/trade/order/order_terms.hpp"
+#include "actors/trade/sale_line.hpp"
+
+namespace resalehub::order {
+
+inline constexpr std::size_t pickup_tries_max = 5;
+/// Limit of the partial refunds that the seller and operators start.
+inline constexpr std::int64_t refunds_max = 20;
+inline constexpr std::size_t disputes_max = 3;
+inline constexpr std::int64_t returns_max = 5;
+/// After this many withdrawals, the buyer can only withdraw from all that is left.
+inline constexpr std::size_t partial_withdrawals_max = 5;
+/// Beyond this length, the history gets no entries for what banks and the provider have done.
+inline constexpr std::size_t history_entries_max = 200;
+
+/// Returns the name of the index that lists a buyer's orders, newest first. Its rows have no value.
+/// The orders of a seller are in `earning::sales_index`.
+std::string buyer_orders_index(const user_id& buyer);
+
+/// An order group is no entity. Its id follows from that of the checkout, which lists its orders.
+inline order_group_id group_of(const checkout_id& id) { return {id.slot, id.unique}; }
+inline checkout_id checkout_of(const order_group_id& id) { return {id.slot, id.unique}; }
+
+/// The coupons on one whole line, in minor units, by who pays for them.
+struct line_discount {
+  std::int64_t seller = 0;
+  std::int64_t marketplace = 0;
+};
+RESALEHUB_DESCRIBE(line_discount, seller, marketplace)
+
+/// The facts of the sale. Add new fields of an order here.
+struct details {
+  order_group_id group;               ///< id that all orders of one purchase share
+  std::optional<payment_id> payment;  ///< empty if the purchase was free
+  user_id buyer;
+  user_id seller;
+  std::vector<sale_line> lines;
+  std::map<std::uint32_t, line_discount> discounts = {};  ///< by the number of the line
+  shipping_method delivery = shipping_method::standard;
+  std::int64_t delivery_fee = 0;  ///< in minor units
+  std::optional<user::address> address = {};
+  money total;  ///< paid by the buyer: lines, buyer's fee and delivery fee, less the discounts
+  instant placed_at;
+  order::terms terms = {};
+  std::optional<label_terms> label = {};  ///< set if the seller can get a shipping label
+};
+RESALEHUB_DESCRIBE_GROUP(details, group, payment, buyer, seller, lines, discounts, delivery,
+                         delivery_fee, address, total, placed_at, terms, label)
+
+BOOST_DEFINE_ENUM_CLASS(postage_payer, buyer, seller)
+
+// -- request bodies -------------------------------------------------------------------------------
+
+struct parcel {
+  text<1, 60> carrier;
+  std::optional<text<1, 60>> tracking_number = {};
+};
+struct hand_over_body {
+  text<6, 6, text_form::printable_ascii> code;
+};
+struct chosen_line {
+  text<1, 10, text_form::printable_ascii> line_id;
+  bounded_integer<1, line_quantity_max> quantity;
+};
+struct return_body {
+  text<1, 1000, text_form::paragraph> reason;
+  std::optional<std::vector<chosen_line>> lines = {};  ///< empty: all items not refunded yet
+  std::optional<std::vector<picture_id>> photos = {};
+};
+struct withdrawal_body {
+  std::optional<std::vector<chosen_line>> lines = {};  ///< empty: all items that are left
+};
+struct approval_body {
+  std::optional<user::address> address = {};           ///< empty: one that the seller has saved
+  std::optional<postage_payer> postage_paid_by = {};   ///< empty: the buyer
+  std::optional<std::vector<chosen_line>> lines = {};  ///< empty: all that the buyer has asked for
+  std::optional<text<1, 1000, text_form::paragraph>> reason = {};  ///< for declining the others
+};
+struct return_address_body {
+  user::address address;
+};
+struct rejection_body {
+  text<1, 1000, text_form::paragraph> reason;
+};
+struct receive_return_body {
+  bool restock;
+  std::optional<std::vector<chosen_line>> lines = {};  ///< what has arrived; empty: everything
+};
+/// Names an amount, or lines and shipping. With none of them, it refunds all that is left.
+struct refund_body {
+  id_text order_id;
+  std::optional<price> amount = {};
+  std::optional<std::vector<chosen_line>> lines = {};
+  std::optional<bool> restock = {};    ///< empty: only if the items were never sent
+  std::optional<price> shipping = {};  ///< a part of the delivery fee
+};
+RESALEHUB_DESCRIBE(parcel, carrier, tracking_number)
+RESALEHUB_DESCRIBE(hand_over_body, code)
+RESALEHUB_DESCRIBE(chosen_line, line_id, quantity)
+RESALEHUB_DESCRIBE(return_body, reason, lines, photos)
+RESALEHUB_DESCRIBE(withdrawal_body, lines)
+RESALEHUB_DESCRIBE(approval_body, address, postage_paid_by, lines, reason)
+RESALEHUB_DESCRIBE(return_address_body, address)
+RESALEHUB_DESCRIBE(rejection_body, reason)
+RESALEHUB_DESCRIBE(receive_return_body, restock, lines)
+RESALEHUB_DESCRIBE(refund_body, order_id, amount, lines, restock, shipping)
+
+// -- state ----------------------------------------------------------------------------------------
+
+BOOST_DEFINE_ENUM_CLASS(phase, absent, paid, accepted, shipped, delivered, received, completed,
+                        closed, cancelled, refunded, disputed, return_requested, return_rejected,
+                        returning, return_shipped)
+
+/// The entries of an order's history. Each is also the public event "order.<name>".
+BOOST_DEFINE_ENUM_CLASS(milestone, placed, accepted, shipped, delivered, received, completed,
+                        closed, cancelled, refunded, disputed, dispute_ended, return_requested,
+                        return_rejected, return_approved, return_shipped, return_cancelled,
+                        returned, refund_requested, ship_reminded, receipt_reminded,
+                        return_incomplete, charged_back, chargeback_reversed, refunded_by_provider,
+                        refund_reversed, withdrawn, return_undelivered)
+
+/// Why the order has asked for a refund. Its name is the `reason` of the refund.
+BOOST_DEFINE_ENUM_CLASS(refund_cause, cancelled, returned, dispute, by_seller, by_operator,
+                        remainder)
+
+struct history_entry {
+  milestone type;
+  role by;
+  instant occurred_at;
+  std::optional<resalehub::refund_id> refund_id = {};
+  std::optional<money> amount = {};  ///< of the refund or the chargeback
+  std::optional<refund_cause> cause = {};
+  static constexpr std::string_view packed_only_if_set[] = {"cause"};
+};
+RESALEHUB_DESCRIBE(history_entry, type, by, occurred_at, refund_id, amount, cause)
+
+using quantities = std::map<std::uint32_t, std::int64_t>;  ///< by the number of the line
+
+struct by_seller {};  ///< marks personal data of the seller
+
+struct return_case {
+  quantities items;
+  std::optional<personal<std::string>> reason =
+      {};  ///< empty if the return is the outcome of a dispute
+  std::optional<personal<std::string, by_seller>> rejection = {};
+  std::optional<parcel> shipment = {};
+  std::optional<personal<std::vector<picture_id>>> photos = {};
+  /// Set by the approval, from data format 7 on.
+  std::optional<postage_payer> postage_paid_by = {};
+  quantities declined = {};  ///< asked for, but not approved; not among `items`
+  bool is_withdrawal = false;
+  since_format<8, smaller_label> label = {};
+  static constexpr std::string_view packed_only_if_set[] = {"photos", "postage_paid_by", "declined",
+                                                            "is_withdrawal"};
+};
+RESALEHUB_DESCRIBE(return_case, items, reason, rejection, shipment, photos, postage_paid_by,
+                   declined, is_withdrawal, label)
+
+/// The items and the postage of one refund. They count as sold until the refund is paid.
+struct refunded_parts {
+  quantities items = {};
+  std::int64_t shipping = 0;
+  std::int64_t withheld = 0;   ///< for return labels
+  quantities surcharges = {};  ///< their growth
+};
+RESALEHUB_DESCRIBE(refunded_parts, items, shipping, withheld, surcharges)
+
+/// See sellers/withdrawal.hpp.
+struct withdrawal {
+  instant at;
+  quantities items;
+  bool is_waiting = true;  ///< the order has not started the refund or the return yet
+};
+RESALEHUB_DESCRIBE(withdrawal, at, items, is_waiting)
+
+struct seller_address {  ///< A type of its own, because it is personal data of the seller.
+  user::address address;
+};
+RESALEHUB_DESCRIBE(seller_address, address)
+
+/// The amounts of an imported order that do not follow from its `details`, in minor units.
+struct past_amounts {
+  std::int64_t buyer_fee = 0;  ///< a part of the total
+  std::int64_t refunded = 0;
+  std::optional<std::int64_t> commission = {};  ///< after refunds; empty if it is not known
+};
+/// An order as an earlier market has left it.
+struct past_order {
+  checkout_id checkout;
+  order::details details;
+  phase status = phase::completed;
+  std::optional<instant> status_at = {};  ///< when the order got this status
+  std::optional<parcel> shipment = {};
+  past_amounts amounts = {};
+};
+RESALEHUB_DESCRIBE(past_amounts, buyer_fee, refunded, commission)
+RESALEHUB_DESCRIBE(past_order, checkout, details, status, status_at, shipment, amounts)
+
+struct state {
+  order_id id;
+  checkout_id checkout;
+  order::details details;
+  order::phase phase = phase::absent;
+  std::string last_action;             ///< the action that has led to the phase
+  std::optional<instant> deadline;     ///< when the phase ends by itself
+  std::optional<instant> reminder;     ///< when the side that has to act is reminded
+  std::vector<history_entry> history;  ///< bounded by the limits above
+  std::optional<parcel> shipment;
+  std::string pickup_code;            ///< empty if there is none, or if it was used
+  std::set<std::string> wrong_codes;  ///< a set, so that a retry does not use up another try
+  std::optional<return_case> latest_return;
+  std::vector<dispute_id> disputes;
+  quantities disputed_items;           ///< of the latest dispute
+  std::int64_t undisputed_amount = 0;  ///< paid for the other items; that dispute cannot refund it
+  quantities refunded_items;
+  report_payment reported;
+  std::uint64_t version = 0;
+  bool counts_parts = false;                     ///< see `parts_counted`
+  std::int64_t refunded_shipping = 0;            ///< by refunds that have named the delivery fee
+  std::optional<quantities> charged_back_items;  ///< see `ended_by_chargeback`
+  std::optional<payment::note_claim> claim;      ///< the latest that was sent to the payment
+  /// The buyer sees it only while the latest return is an approved one.
+  std::optional<seller_address> return_address;
+  std::optional<label_state> labels;
+  std::vector<withdrawal> withdrawals;
+  std::optional<past_amounts> imported;  ///< set if the order is from an earlier market
+  since_format<8, std::map<refund_id, refunded_parts>> parts_by_refund;
+  /// The bundle discount that each unrefunded piece of a line has lost, in minor units.
+  since_format<8, quantities> surcharges;
+  since_format<8, credit_state> credit;
+  since_format<8, instant> outages_until = {};       ///< see outage_rules.hpp
+  since_format<8, milliseconds> lost_since_receipt;  ///< extends the time for returns
+  static constexpr std::string_view packed_only_if_set[] = {
+      "counts_parts", "charged_back_items", "claim",   "return_address",
+      "labels",       "withdrawals",        "imported"};
+};
+RESALEHUB_DESCRIBE(state, id, checkout, details, phase, last_action, deadline, reminder, history,
+                   shipment, pickup_code, wrong_codes, latest_return, disputes, disputed_items,
+                   undisputed_amount, refunded_items, reported, version, counts_parts,
+                   refunded_shipping, charged_back_items, claim, return_address, labels,
+                   withdrawals, imported, parts_by_refund, surcharges, credit, outages_until,
+                   lost_since_receipt)
+std::optional<instant> open_since(const state& s);
+effect deadline_timer(const state& s);
+/// Defined in actors/office/totals.cpp.
+void add_figures(const state& s, figure_list& figures);
+
+/// Returns the money of the order as the ledger has it. An imported order has none.
+ledger::sale sale_of(const state& s);
+
+// -- commands of people: the reply is the view ----------------------------------------------------
+
+struct accept {};
+struct ship {
+  parcel body;
+};
+/// A wrong code is not refused, because the try must be stored. The order then stays in its phase.
+struct hand_over {
+  hand_over_body body;
+};
+struct mark_delivered {};
+struct confirm_receipt {};
+struct waive_return {};  ///< The buyer gives up the rest of the return period.
+struct cancel {};
+/// A deadline or a dispute can approve a return without the seller. So the gateway adds an address
+/// of the seller's account to each command that can lead there, as `saved_address`.
+struct request_return {
+  return_body body;
+  std::optional<user::address> saved_address = {};
+};
+struct withdraw {
+  withdrawal_body body = {};
+  std::optional<user::address> saved_address = {};
+};
+struct approve_return {
+  approval_body body = {};
+  std::optional<user::address> saved_address = {};
+};
+struct set_return_address {
+  return_address_body body;
+};
+struct reject_return {
+  rejection_body body;
+};
+struct cancel_return {};
+struct ship_return {
+  parcel body;
+};
+struct receive_return {
+  receive_return_body body;
+};
+/// The reply is the new refund. If the buyer has paid nothing for the items, it has no id.
+struct refund {
+  refund_body body;
+};
+struct open_dispute {  ///< The reply is the `dispute::view` of the new dispute.
+  dispute::claim claim;
+  dispute_terms terms;
+  std::vector<dispute::statement> conversation = {};
+  std::vector<dispute::attachment> photos = {};
+  std::optional<user::address> saved_address = {};
+};
+
+// -- the command of an import ---------------------------------------------------------------------
+// The reply is empty, and says whether the order was created.
+
+struct adopt {
+  past_order past;
+  std::uint64_t first_version = 0;
+};
+RESALEHUB_DESCRIBE(adopt, past, first_version)
+
+// -- commands of other entities and of the timer: the reply is empty ------------------------------
+
+struct place {  ///< Sent by the checkout to create the order.
+  order::details details;
+};
+/// Sent by the dispute: the buyer keeps the items. It names the price and not the refund, so that
+/// money which a chargeback has returned meanwhile is not refunded again.
+struct end_dispute {
+  std::optional<std::int64_t> reduced_price = {};  ///< in minor units; empty: nothing is refunded
+};
+struct demand_refund {};       ///< Sent by the dispute: the disputed items are refunded.
+struct demand_return {};       ///< Sent by the dispute: the buyer is refunded after a return.
+struct demand_replacement {};  ///< Sent by the dispute: the seller sends the items again.
+using departure::end_trade;    ///< Ends what a banned or deleted person would have to do.
+struct remind {
+  instant due;  ///< a timer for another time than the current one changes nothing
+};
+struct expire {
+  instant due;
+};
+
+RESALEHUB_DESCRIBE(ship, body)
+RESALEHUB_DESCRIBE(hand_over, body)
+RESALEHUB_DESCRIBE(request_return, body, saved_address)
+RESALEHUB_DESCRIBE(withdraw, body, saved_address)
+RESALEHUB_DESCRIBE(approve_return, body, saved_address)
+RESALEHUB_DESCRIBE(set_return_address, body)
+RESALEHUB_DESCRIBE(reject_return, body)
+RESALEHUB_DESCRIBE(ship_return, body)
+RESALEHUB_DESCRIBE(receive_return, body)
+RESALEHUB_DESCRIBE(refund, body)
+RESALEHUB_DESCRIBE(open_dispute, claim, terms, conversation, photos, saved_address)
+RESALEHUB_DESCRIBE(place, details)
+RESALEHUB_DESCRIBE(end_dispute, reduced_price)
+RESALEHUB_DESCRIBE(remind, due)
+RESALEHUB_DESCRIBE(expire, due)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct placed {
+  order_id id;
+  checkout_id checkout;
+  order::details details;
+  std::string pickup_code = {};
+};
+struct advanced {  ///< The order has taken a row of its transition table.
+  std::string action;
+  phase to;
+  history_entry entry;
+};
+struct fully_refunded {
+  instant at;
+};
+struct reminded {
+  history_entry entry;
+};
+struct shipment_recorded {
+  parcel shipment;
+};
+struct wrong_code_entered {
+  std::string code;
+};
+struct pickup_code_renewed {
+  std::string pickup_code;
+};
+struct return_changed {
+  return_case latest;
+};
+struct dispute_linked {
+  dispute_id dispute;
+};
+struct items_refunded {
+  quantities items;
+  bool restocked;
+};
+struct refund_requested {
+  history_entry entry;
+  std::optional<money> earning = {};  ///< that is left when all refunds are paid
+  static constexpr std::string_view packed_only_if_set[] = {"earning"};
+};
+struct payment_reported {
+  report_payment report;
+};
+struct chargeback_opened {};
+struct inquiry_opened {};  ///< see `report_payment::is_under_inquiry`
+/// Precedes the first money or item that goes back, from data format 7 on. An order without it
+/// keeps the calculation by which its earlier refunds were posted (order_shares.hpp).
+struct parts_counted {};
+struct shipping_refunded {
+  std::int64_t amount;
+};
+struct money_moved {  ///< A bank or the provider has changed what the buyer has got back.
+  history_entry entry;
+};
+/// Only a chargeback makes these delivered items count as refunded.
+struct ended_by_chargeback {
+  quantities items;
+};
+struct sale_restored {};  ///< That chargeback was reversed, so its items count as sold again.
+struct claim_changed {
+  payment::note_claim claim;
+};
+struct return_address_set {
+  seller_address to;
+};
+struct withdrawn {
+  history_entry entry;
+  quantities items;
+};
+struct withdrawals_taken_up {};  ///< None of them is waiting any more.
+struct withdrawal_carried_out {  ///< It has cancelled the order, or started a return.
+  advanced step;
+};
+struct parts_assigned {
+  refund_id refund;
+  refunded_parts parts;
+};
+struct bundle_recounted {
+  quantities surcharges;
+};
+struct adopted {
+  order_id id;
+  past_order past;
+  std::uint64_t first_version = 0;
+};
+using event =
+    std::variant<placed, advanced, fully_refunded, reminded, shipment_recorded, wrong_code_entered,
+                 return_changed, dispute_linked, items_refunded, refund_requested, payment_reported,
+                 pickup_code_renewed, chargeback_opened, parts_counted, shipping_refunded,
+                 money_moved, ended_by_chargeback, sale_restored, claim_changed, inquiry_opened,
+                 return_address_set, labels_changed, withdrawn, withdrawals_taken_up,
+                 withdrawal_carried_out, adopted, parts_assigned, bundle_recounted, credit_changed,
+                 refund_delayed, cancelled_label_used, outages_counted>;
+RESALEHUB_DESCRIBE(parts_assigned, refund, parts)
+RESALEHUB_DESCRIBE(bundle_recounted, surcharges)
+RESALEHUB_DESCRIBE(adopted, id, past, first_version)
+RESALEHUB_DESCRIBE(withdrawal_carried_out, step)
+RESALEHUB_DESCRIBE(withdrawn, entry, items)
+RESALEHUB_DESCRIBE(placed, id, checkout, details, pickup_code)
+RESALEHUB_DESCRIBE(advanced, action, to, entry)
+RESALEHUB_DESCRIBE(fully_refunded, at)
+RESALEHUB_DESCRIBE(reminded, entry)
+RESALEHUB_DESCRIBE(shipment_recorded, shipment)
+RESALEHUB_DESCRIBE(wrong_code_entered, code)
+RESALEHUB_DESCRIBE(pickup_code_renewed, pickup_code)
+RESALEHUB_DESCRIBE(return_changed, latest)
+RESALEHUB_DESCRIBE(dispute_linked, dispute)
+RESALEHUB_DESCRIBE(items_refunded, items, restocked)
+RESALEHUB_DESCRIBE(refund_requested, entry, earning)
+RESALEHUB_DESCRIBE(shipping_refunded, amount)
+RESALEHUB_DESCRIBE(money_moved, entry)
+RESALEHUB_DESCRIBE(ended_by_chargeback, items)
+RESALEHUB_DESCRIBE(claim_changed, claim)
+RESALEHUB_DESCRIBE(return_address_set, to)
+RESALEHUB_DESCRIBE(payment_reported, report)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};
+struct read_history {};
+/// Sent by staff, from data format 7 on. The reply is the `state` with only the members that
+/// order_shares.hpp needs for the sale, so it has no personal data.
+struct read_amounts {};
+struct read_sources {};  ///< From data format 7 on.
+
+// -- answers --------------------------------------------------------------------------------------
+
+BOOST_DEFINE_ENUM_CLASS(payment_phase, captured, refund_pending, partially_refunded, refunded,
+                        chargeback_open, charged_back)
+
+struct sold_line {
+  std::string id;
+  line_item item;
+  person seller;
+  money line_total;
+  money buyer_unit_price;  ///< with the buyer's fee, like `buyer_line_total`
+  money buyer_line_total;
+  money paid;  ///< `buyer_line_total` less the coupons
+  std::int64_t refunded_quantity;
+  std::int64_t return_quantity;        ///< in the latest return
+  std::int64_t declined_quantity = 0;  ///< left out when the seller approved that return
+};
+struct totals_view {
+  money items;
+  money discount;
+  money shipping;
+  money total;
+  money refunded;  ///< has reached the buyer, by refunds and chargebacks
+  money refundable;
+  money buyer_fee;
+  money refundable_shipping = {};  ///< a part of `refundable`
+};
+struct fulfilment_view {
+  shipping_method method;
+  std::optional<user::address> address;
+  std::optional<parcel> shipment;
+  std::optional<std::string> pickup_code = {};  ///< only the buyer sees it
+  std::optional<std::uint64_t> pickup_tries_left = {};
+  std::optional<std::string> tracking_url = {};
+  /// From this time on, the buyer can report the parcel as not received.
+  std::optional<instant> late_at = {};
+  bool is_arranged = false;  ///< the listings had no way of delivery: both sides arrange it
+};
+struct return_view {
+  std::optional<std::string> reason;
+  std::optional<std::string> rejection;
+  std::optional<parcel> shipment;
+  std::optional<std::string> tracking_url = {};
+  std::vector<std::string> photos = {};  ///< paths
+  std::optional<user::address> address = {};
+  std::optional<postage_payer> postage_paid_by = {};
+  bool is_withdrawal = false;
+};
+struct line_quantity {
+  std::string line_id;
+  std::int64_t quantity;
+};
+struct declared_withdrawal {
+  instant declared_at;
+  std::vector<line_quantity> lines;
+  bool is_waiting;
+};
+struct withdrawal_view {
+  std::optional<instant> ends_at;   ///< empty until the buyer has received the order
+  std::vector<line_quantity> left;  ///< neither withdrawn nor refunded
+  std::vector<declared_withdrawal> declared;
+  bool recounts_bundle =
+      false;  ///< the other pieces can lose their discount, which lowers the refund
+};
+struct timer_view {
+  milestone type;  ///< what happens unless somebody acts before
+  instant due_at;
+};
+struct view {
+  order_id id;
+  resalehub::order_group_id order_group_id;
+  resalehub::checkout_id checkout_id;
+  std::optional<resalehub::payment_id> payment_id;
+  user_id buyer_id;
+  person buyer;
+  user_id seller_id;
+  person seller;
+  phase status;
+  payment_phase payment_status;
+  std::vector<sold_line> lines;
+  totals_view totals;
+  /// The seller's fee. The buyer sees neither this nor `earning`.
+  std::optional<money> commission = {};
+  std::optional<money> earning = {};
+  fulfilment_view fulfilment;
+  std::optional<return_view> return_ = {};
+  std::optional<resalehub::dispute_id> dispute_id = {};  ///< the latest dispute
+  std::vector<timer_view> timers = {};
+  instant placed_at;
+  std::uint64_t version;
+  std::vector<std::string> allowed_actions;
+  bool holds_until_completed = false;  ///< the seller is not paid during the return period
+  bool needs_action = false;           ///< the order waits for the viewer
+  std::optional<labels_view> labels = {};
+  std::optional<seller_terms_view> seller_terms = {};
+  std::optional<withdrawal_view> withdrawal = {};  ///< set if the seller has sold as a business
+  bool is_imported = false;  ///< from an earlier market: it has no payment here, and never changes
+};
+struct line_source {
+  std::string line_id;
+  resalehub::listing_id listing_id;
+  std::uint32_t edition;
+};
+/// Tells the gateway where the descriptions and pictures of an order are stored.
+struct sources {
+  std::vector<line_source> lines;
+  std::vector<picture_id> return_photos;
+  user_id seller = {};
+  std::optional<resalehub::seller_terms> seller_terms = {};
+};
+/// Body of the live message "order.updated".
+struct order_updated {
+  resalehub::order_id order_id;
+  phase status;
+  std::vector<std::string> allowed_actions;
+};
+/// Data of the public events.
+struct event_data {
+  user_id buyer_id;
+  user_id seller_id;
+  std::string title;  ///< of the first line
+  money amount;       ///< of the refund or chargeback in `money_data`, otherwise of the order
+  role by;
+  std::optional<instant> deadline_at;
+};
+/// Data of the public event order.placed.
+struct placed_data {
+  event_data order;
+  /// The earning, with the delivery fee. Like the next, empty in events of earlier versions.
+  std::optional<money> seller_gets;
+  std::optional<bool> holds_until_completed;   ///< the earning waits for the return period
+  since_format<8, milliseconds> hold_ms = {};  ///< how much longer it waits; empty for 0
+  since_format<8, milliseconds> first_sales_hold_ms = {};  ///< the most that a new seller adds
+};
+/// Data of the public event order.return_approved. The last two are set if the order has labels.
+struct approval_data {
+  event_data order;
+  since_format<8, money> label_price = {};
+  since_format<8, postage_payer> postage_paid_by = {};
+};
+/// Data of the public events about refunds and chargebacks.
+struct money_data {
+  event_data order;
+  std::optional<refund_cause> cause;  ///< of order.refund_requested
+  /// The earning when all refunds are paid. Like `cause`, empty in events of earlier versions.
+  std::optional<money> seller_gets;
+  /// The price of labels that the seller pays even after a full refund. Set if no earning is left.
+  since_format<8, money> label_costs = {};
+  since_format<8, bool> is_partial_withdrawal = {};  ///< the seller must still send the rest
+};
+/// Data of the public events about a withdrawal.
+struct withdrawal_data {
+  event_data order;
+  std::string order_number;     ///< as the shop shows it
+  std::string withdrawn_items;  ///< such as "2 × Cup, Teapot"; at most 20 lines
+  instant withdrawn_at;
+};
+/// Data of the public events about a parcel.
+struct shipment_data {
+  event_data order;
+  std::string carrier;
+  std::string tracking_number;
+};
+RESALEHUB_DESCRIBE(sold_line, id, item, seller, line_total, buyer_unit_price, buyer_line_total,
+                   paid, refunded_quantity, return_quantity, declined_quantity)
+RESALEHUB_DESCRIBE(totals_view, items, discount, shipping, total, refunded, refundable, buyer_fee,
+                   refundable_shipping)
+RESALEHUB_DESCRIBE(fulfilment_view, method, address, shipment, pickup_code, pickup_tries_left,
+                   tracking_url, late_at, is_arranged)
+RESALEHUB_DESCRIBE(return_view, reason, rejection, shipment, tracking_url, photos, address,
+                   postage_paid_by, is_withdrawal)
+RESALEHUB_DESCRIBE(line_quantity, line_id, quantity)
+RESALEHUB_DESCRIBE(declared_withdrawal, declared_at, lines, is_waiting)
+RESALEHUB_DESCRIBE(withdrawal_view, ends_at, left, declared, recounts_bundle)
+RESALEHUB_DESCRIBE(timer_view, type, due_at)
+RESALEHUB_DESCRIBE(view, id, order_group_id, checkout_id, payment_id, buyer_id, buyer, seller_id,
+                   seller, status, payment_status, lines, totals, commission, earning, fulfilment,
+                   return_, dispute_id, timers, placed_at, version, allowed_actions,
+                   holds_until_completed, needs_action, labels, seller_terms, withdrawal,
+                   is_imported)
+RESALEHUB_DESCRIBE(line_source, line_id, listing_id, edition)
+RESALEHUB_DESCRIBE(sources, lines, return_photos, seller, seller_terms)
+RESALEHUB_DESCRIBE(order_updated, order_id, status, allowed_actions)
+RESALEHUB_DESCRIBE_GROUP(event_data, buyer_id, seller_id, title, amount, by, deadline_at)
+RESALEHUB_DESCRIBE(placed_data, order, seller_gets, holds_until_completed, hold_ms,
+                   first_sales_hold_ms)
+RESALEHUB_DESCRIBE(approval_data, order, label_price, postage_paid_by)
+RESALEHUB_DESCRIBE(money_data, order, cause, seller_gets, label_costs, is_partial_withdrawal)
+RESALEHUB_DESCRIBE(withdrawal_data, order, order_number, withdrawn_items, withdrawn_at)
+RESALEHUB_DESCRIBE(shipment_data, order, carrier, tracking_number)
+
+inline void fill_later_members(totals_view& totals) {
+  totals.buyer_fee.currency = totals.total.currency;
+  totals.refundable_shipping.currency = totals.total.currency;
+}
+inline void fill_later_members(sold_line& line) {
+  if (line.buyer_unit_price != money{}) return;
+  line.buyer_unit_price = line.item.unit_price;
+  line.buyer_line_total = line.line_total;
+}
+
+/// Support that acts as the buyer must not see the code, which releases the order's money.
+inline void hide_from_support(fulfilment_view& shown) { shown.pickup_code.reset(); }
+
+RESALEHUB_PROTOCOL(
+    order_id, view,
+    command_list<client_reply<view, accept, ship, hand_over, mark_delivered, confirm_receipt,
+                              cancel, request_return, approve_return, reject_return, cancel_return,
+                              ship_return, receive_return, waive_return, set_return_address,
+                              request_label, cancel_label, request_return_label, withdraw>,
+                 client_reply<payment::refund_view, refund>,
+                 client_reply<dispute::view, open_dispute>,
+                 no_reply<place, report_payment, end_dispute, demand_refund, demand_return,
+                          demand_replacement, remind, expire, end_trade, report_shipment, adopt,
+                          receive_answer, ask_for_credit_again>>,
+    query_list<client_reply<view, read>, internal_reply<std::vector<history_entry>, read_history>,
+               internal_reply<state, read_amounts>, internal_reply<sources, read_sources>>)
+
+}  // namespace resalehub::order

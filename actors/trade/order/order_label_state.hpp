@@ -1,0 +1,109 @@
+#pragma once
+/// The part of an order's state, commands and view that concerns its shipping labels. The rules are
+/// in order_labels.hpp. Values, any thread.
+
+#include <map>
+#include <optional>
+
+#include "actors/accounts/user/user.hpp"
+#include "actors/catalog/shipping.hpp"
+#include "actors/entity/ids.hpp"
+#include "actors/shipping/label_terms.hpp"
+#include "actors/shipping/shipment_report.hpp"
+#include "base/money.hpp"
+
+namespace resalehub::order {
+
+// -- state ----------------------------------------------------------------------------------------
+
+inline label_terms label_terms_of(const sized_parcel& parcel) {
+  return {.size = parcel.size,
+          .weight_grams = parcel.weight_g,
+          .length_cm = parcel.length_cm,
+          .width_cm = parcel.width_cm,
+          .height_cm = parcel.height_cm};
+}
+
+/// A return label that is smaller than the order's parcel.
+struct smaller_label {
+  label_terms parcel;
+  std::int64_t price;  ///< in minor units
+};
+RESALEHUB_DESCRIBE(smaller_label, parcel, price)
+
+struct label_link {
+  shipment_id id;
+  shipment::report_shipment reported = {};
+  std::uint32_t attempts = 0;     ///< each but the latest has failed
+  bool is_given_up = false;       ///< the shipment was asked to void the label
+  bool is_followed = false;       ///< the items travel with this label, so its scans move the order
+  bool was_undelivered = false;   ///< the seller is excused: the parcel is lost or came back
+  bool is_paid_by_buyer = false;  ///< of a return
+  since_format<8, std::int64_t> price = {};  ///< empty: the order's delivery fee
+  /// The parcel has come back, and the buyer's credit has yet to decide who pays for its label.
+  since_format<8, bool> awaits_payer = {};
+
+  bool is_used() const { return is_followed || shipment::is_scanned(reported.phase); }
+  /// A label that was given up can be used until the carrier has voided it.
+  bool may_cost() const {
+    return is_used() ||
+           (reported.phase != shipment::phase::failed && reported.phase != shipment::phase::voided);
+  }
+};
+struct label_state {
+  /// 0 is the label for the way to the buyer, and n that of the n-th approved return.
+  std::map<std::uint32_t, label_link> links = {};
+  bool is_sent_without_label = false;
+  std::int64_t withheld = 0;  ///< from the buyer's refunds, for labels; in minor units
+};
+RESALEHUB_DESCRIBE(label_link, id, reported, attempts, is_given_up, is_followed, was_undelivered,
+                   is_paid_by_buyer, price, awaits_payer)
+RESALEHUB_DESCRIBE(label_state, links, is_sent_without_label, withheld)
+
+// -- commands of people, and the events -----------------------------------------------------------
+
+struct label_body {
+  user::address from;
+};
+struct request_label {
+  label_body body;
+};
+struct cancel_label {};
+struct request_return_label {};
+using shipment::report_shipment;
+RESALEHUB_DESCRIBE(label_body, from)
+RESALEHUB_DESCRIBE(request_label, body)
+
+struct labels_changed {
+  label_state labels;
+};
+struct cancelled_label_used {  ///< Only announces that the seller pays this price.
+  std::int64_t price;
+};
+RESALEHUB_DESCRIBE(labels_changed, labels)
+RESALEHUB_DESCRIBE(cancelled_label_used, price)
+
+// -- view -----------------------------------------------------------------------------------------
+
+struct label_view {
+  resalehub::shipment_id shipment_id;
+  shipment::phase status;
+};
+struct labels_view {
+  label_terms parcel;
+  money price;  ///< of the label to the buyer: the delivery fee
+  std::optional<label_view> outbound = {};
+  std::optional<label_view> return_ = {};  ///< of the latest return
+  money withheld;                          ///< from the buyer's refunds, for labels
+  /// The postage paid from the earning, and from the seller's balance. Hidden from the buyer.
+  std::optional<money> postage = {};
+  std::optional<money> from_balance = {};
+  std::optional<money> return_price = {};  ///< of the label of the latest return
+  /// The part of the refunds that the buyer gets when the seller has credit again.
+  std::optional<money> waiting_refund = {};
+};
+RESALEHUB_DESCRIBE(label_view, shipment_id, status)
+RESALEHUB_DESCRIBE(labels_view, parcel, price, outbound, return_, withheld, postage, from_balance,
+                   return_price, waiting_refund)
+
+}  // namespace resalehub::order

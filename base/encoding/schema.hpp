@@ -1,0 +1,86 @@
+#pragma once
+/// Generates JSON Schema 2020-12 for the OpenAPI 3.1 document from the types' descriptions. A
+/// struct becomes a named component. The gateway uses it once, when it starts.
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/encoding/json.hpp"
+
+namespace resalehub {
+
+enum class schema_use {
+  /// A request's schema has bounds, forbids unknown fields, and lets optional fields be missing.
+  request,
+  /// A response's schema requires every field and states no bounds, so that the bounds can change
+  /// later.
+  response,
+};
+
+/// The part of JSON Schema that the API documents use. An empty schema accepts any value.
+struct json_schema {
+  std::string_view type = {};
+  std::string component = {};  ///< refers to a component of the registry
+  std::vector<json_schema> any_of = {};
+  std::vector<std::string_view> choices = {};
+  /// The lowest and highest value of an integer, or length of a string.
+  std::optional<std::pair<std::int64_t, std::int64_t>> bounds = {};
+  std::string pattern = {};
+  std::string_view format = {};
+  std::vector<json_schema> elements = {};  ///< holds the one schema of an array's or map's values
+  std::optional<std::vector<json_schema>> properties = {};
+  bool forbids_other_properties = false;
+  std::string_view name = {};  ///< set if this schema is one of an object's `properties`
+  bool is_required = true;     ///< the object must have this property
+
+  /// Returns the property with this name, which must exist.
+  json_schema& property(std::string_view wanted);
+  friend void write(std::string& out, const json_schema& schema);
+};
+
+namespace schema_parts {
+
+json_schema typed(std::string_view type, std::string_view format = {});
+json_schema text_schema(std::size_t min, std::size_t max, text_form form);
+json_schema integer_schema(std::int64_t low, std::int64_t high);
+json_schema currency_schema();
+/// Returns the schema of an id. If `kind` is empty, the schema accepts ids of all entity kinds.
+json_schema id_schema(kind_prefix kind);
+json_schema enum_schema(std::span<const std::string_view> names);
+json_schema optional_schema(json_schema schema);
+/// `type` is "array", or "object" for a map.
+json_schema container_schema(std::string_view type, json_schema element);
+json_schema object_schema(std::vector<json_schema> properties, schema_use use);
+json_schema named(std::string_view name, json_schema property);
+
+}  // namespace schema_parts
+
+/// Collects the schemas of one API document. A struct that is used in requests and in responses has
+/// two components, `checkout_line_request` and `checkout_line`.
+class schema_registry {
+ public:
+  /// Returns the schema of T. For a struct this is a reference to a component, which this call
+  /// adds.
+  template <class T>
+  json_schema of(schema_use use) {
+    return of(*layout_of<T>, use);
+  }
+
+  const std::map<std::string, json_schema>& components() const { return components_; }
+
+ private:
+  json_schema of(const value_layout& type, schema_use use);
+  /// Adds the component of a struct if it is missing, and returns a reference to it.
+  json_schema add_component(const record_layout& type, bool is_partial, schema_use use);
+  /// Returns the component `price` for requests, and `money` for responses.
+  json_schema amount_schema(schema_use use);
+
+  std::map<std::string, json_schema> components_;
+};
+
+}  // namespace resalehub

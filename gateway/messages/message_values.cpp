@@ -1,0 +1,69 @@
+#include "gateway/messages/message_values.hpp"
+
+#include <unicode/numberformatter.h>
+#include <unicode/smpdtfmt.h>
+#include <unicode/timezone.h>
+
+#include "gateway/messages/message_icu.hpp"
+
+namespace resalehub {
+
+bool is_time_zone(std::string_view name) {
+  auto status = U_ZERO_ERROR;
+  icu::UnicodeString canonical;
+  UBool is_in_database = 0;
+  icu::TimeZone::getCanonicalID(to_icu(name), canonical, is_in_database, status);
+  return !has_failed(status) && is_in_database != 0;
+}
+
+std::string format_money(const money& amount, const std::string& language) {
+  auto status = U_ZERO_ERROR;
+  const auto decimals = amount.currency.decimal_places();
+  const auto text = icu::number::NumberFormatter::withLocale(icu_locale_of(language))
+                        .unit(icu::CurrencyUnit{amount.currency.text(), status})
+                        .precision(icu::number::Precision::fixedFraction(decimals))
+                        .scale(icu::number::Scale::powerOfTen(-decimals))
+                        .formatInt(amount.amount, status)
+                        .toString(status);
+  return has_failed(status) ? to_text(amount) : from_icu(text);
+}
+
+std::string country_name(const std::string& code, const std::string& language) {
+  icu::UnicodeString name;
+  return from_icu(
+      icu::Locale{"und", code.c_str()}.getDisplayCountry(icu_locale_of(language), name));
+}
+
+struct time_format::formatters {
+  std::unique_ptr<icu::DateFormat> time;  ///< null if ICU lacks its data
+  std::unique_ptr<icu::DateFormat> zone;  ///< null unless the zone is named
+};
+
+time_format::time_format(const std::string& language, std::string_view zone, bool names_zone)
+    : icu_(std::make_unique<formatters>()) {
+  const auto locale = icu_locale_of(language);
+  const std::unique_ptr<icu::TimeZone> rules{
+      icu::TimeZone::createTimeZone(to_icu(is_time_zone(zone) ? zone : "UTC"))};
+  icu_->time.reset(icu::DateFormat::createDateTimeInstance(icu::DateFormat::kMedium,
+                                                           icu::DateFormat::kShort, locale));
+  if (icu_->time) icu_->time->setTimeZone(*rules);
+  if (!names_zone) return;
+  auto status = U_ZERO_ERROR;
+  icu_->zone = std::make_unique<icu::SimpleDateFormat>(to_icu(" (z)"), locale, status);
+  if (has_failed(status)) icu_->zone.reset();
+  else icu_->zone->setTimeZone(*rules);
+}
+
+time_format::~time_format() = default;
+
+std::string time_format::format(instant at) const {
+  if (!icu_->time) return to_rfc3339(at);
+  const auto date = static_cast<UDate>(at.unix_ms);
+  icu::UnicodeString text;
+  icu_->time->format(date, text);
+  if (icu_->zone) icu_->zone->format(date, text);
+  // Browsers write a plain space where ICU has a narrow one, as before "PM".
+  return from_icu(text.findAndReplace(u"\u202f", u" "));
+}
+
+}  // namespace resalehub
