@@ -26,12 +26,15 @@ add_library(resalehub_runtime STATIC
   runtime/host/entity_cache.cpp
   runtime/host/entity_host.cpp
   runtime/host/entity_host_deliveries.cpp
+  runtime/host/entity_host_faults.cpp
   runtime/host/entity_host_upkeep.cpp
   runtime/host/erasure_queue.cpp
   runtime/host/idempotency_days.cpp
   runtime/host/idempotency_expiry.cpp
+  runtime/host/live_faults.cpp
   runtime/host/open_histories.cpp
   runtime/host/outbox.cpp
+  runtime/host/request_gate.cpp
   runtime/host/request_table.cpp
   runtime/host/retention_step.cpp
   runtime/host/retention_sweep.cpp

@@ -293,4 +293,20 @@ result<parsed_json<partition_summary>> admin_client::start_leader_transfer(
   return fetch<partition_summary>({"POST", path, to_json(transfer_body{{node}})});
 }
 
+result<parsed_json<fault_status>> admin_client::read_fault() {
+  return fetch<fault_status>({"GET", "/admin/fault", ""});
+}
+
+result<parsed_json<fault_status>> admin_client::set_fault(const fault_body& fault) {
+  return fetch<fault_status>({"PUT", "/admin/fault", to_json(fault)});
+}
+
+result<parsed_json<fault_status>> admin_client::end_fault() {
+  return fetch<fault_status>({"DELETE", "/admin/fault", ""});
+}
+
+result<parsed_json<actor_recovery>> admin_client::kill_actor(const std::string& id) {
+  return fetch<actor_recovery>({"POST", "/admin/entities/" + id + "/kill", ""});
+}
+
 }  // namespace resalehub

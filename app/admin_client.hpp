@@ -18,6 +18,7 @@
 #include "gateway/api/accounts/enrolment_link_view.hpp"
 #include "gateway/api/operations/backups.hpp"
 #include "gateway/api/operations/cluster_admin_views.hpp"
+#include "gateway/api/operations/faults.hpp"
 #include "gateway/providers/http_client.hpp"
 #include "search/client.hpp"
 
@@ -46,6 +47,10 @@ class admin_client {
   result<parsed_json<std::vector<node_summary>>> nodes();
   result<parsed_json<std::vector<partition_summary>>> partitions();
   result<parsed_json<std::vector<replica_summary>>> replicas();
+  result<parsed_json<fault_status>> read_fault();
+  result<parsed_json<fault_status>> set_fault(const fault_body& fault);
+  result<parsed_json<fault_status>> end_fault();
+  result<parsed_json<actor_recovery>> kill_actor(const std::string& id);
   result<parsed_json<entity_location>> locate_entity(const std::string& id);
   result<parsed_json<verify::verification>> verify_market();
   /// Checks only the node that responds.

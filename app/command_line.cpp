@@ -259,6 +259,35 @@ std::string check_endpoint(const std::string& text) {
   return is_valid ? "" : "\"" + text + "\" is not ADDRESS:PORT";
 }
 
+void add_fault_commands(CLI::App& fault, ctl_options& set) {
+  fault.require_subcommand(1)->fallthrough();
+  const auto add = [&](const char* name, const char* description, ctl_action action) {
+    return fault.add_subcommand(name, description)
+        ->fallthrough()
+        ->callback(make_setter(set.action, action));
+  };
+  add("kill", "Kill the actor of an entity, and show its recovery.", ctl_action::kill_actor)
+      ->add_option("ID", set.name, "The entity's id.")
+      ->required()
+      ->check(check_url_path_segment);
+  auto* drop = add("drop", "Drop the next commands of a type.", ctl_action::set_fault);
+  auto* delay = add("delay", "Delay the next commands of a type.", ctl_action::set_fault);
+  for (auto* command : {drop, delay}) {
+    command->add_option("MESSAGE", set.name, "KIND.COMMAND, such as balance.book.")->required();
+    command->add_option("--times", set.fault_times, "How many each partition hits.")
+        ->check(CLI::Range(1, 1'000'000))
+        ->capture_default_str();
+    command->add_option("--seconds", set.fault_seconds, "The fault ends after this time.")
+        ->check(CLI::Range(1, 600))
+        ->capture_default_str();
+  }
+  delay->add_option("--ms", set.fault_delay_ms, "The delay.")
+      ->required()
+      ->check(CLI::Range(1, 60'000));
+  add("show", "Show how many commands the fault has hit.", ctl_action::show_fault);
+  add("end", "End the fault, and release the delayed commands.", ctl_action::end_fault);
+}
+
 void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
   const auto add = [&](const char* name, const char* help, ctl_action action) {
     auto* command = ctl.add_subcommand(name, help);
@@ -296,6 +325,8 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
   resizing->add_flag("--on", set.on, "Let the cluster split and merge them from now on.")
       ->excludes(resizing->add_flag("--off", set.off, "Keep the partitions as they are."));
   auto* top = add("top", "Show every second what the nodes are doing.", ctl_action::top);
+  add_fault_commands(*ctl.add_subcommand("fault", "Inject a fault into the actors of a sandbox."),
+                     set);
   auto* index = ctl.add_subcommand("index", "Check the search index.");
   index->require_subcommand(1)->fallthrough();
   index->add_subcommand("verify", "Compare the search index of each node with its listings.")

@@ -133,6 +133,9 @@ class ctl_command {
   int list_nodes();
   int list_partitions();
   int list_replicas();
+  int kill_actor();
+  int set_fault();
+  int print_fault(const result<parsed_json<fault_status>>& status) const;
   int list_regions();
   int locate_entity();
   int inspect_entity();
@@ -169,6 +172,10 @@ int ctl_command::run() {
     case ctl_action::nodes: return list_nodes();
     case ctl_action::partitions: return list_partitions();
     case ctl_action::replicas: return list_replicas();
+    case ctl_action::kill_actor: return kill_actor();
+    case ctl_action::set_fault: return set_fault();
+    case ctl_action::show_fault: return print_fault(cluster_.read_fault());
+    case ctl_action::end_fault: return print_fault(cluster_.end_fault());
     case ctl_action::regions: return list_regions();
     case ctl_action::where: return locate_entity();
     case ctl_action::inspect: return inspect_entity();
@@ -236,6 +243,35 @@ int ctl_command::list_replicas() {
     rows.push_back({std::to_string(one.partition), one.node, one.is_leader ? "leader" : "follower",
                     std::to_string(one.index), std::to_string(one.behind)});
   return print(format_table({"PARTITION", "NODE", "ROLE", "INDEX", "BEHIND"}, rows));
+}
+
+int ctl_command::kill_actor() {
+  const auto recovery = cluster_.kill_actor(options_.name);
+  if (!recovery) return print_refusal(recovery.problem().detail);
+  if (options_.json) return print(recovery->json);
+  const auto [before, version, recovery_us] = recovery->value;
+  return print("killed the actor at version " + std::to_string(before) +
+               "; a new one answered at version " + std::to_string(version) + " within " +
+               std::to_string(recovery_us / 1000 + 1) + " ms");
+}
+
+int ctl_command::set_fault() {
+  fault_body fault{.message = {options_.name},
+                   .times = options_.fault_times,
+                   .duration_ms = options_.fault_seconds * 1000};
+  if (options_.fault_delay_ms > 0) fault.delay_ms = options_.fault_delay_ms;
+  return print_fault(cluster_.set_fault(fault));
+}
+
+int ctl_command::print_fault(const result<parsed_json<fault_status>>& status) const {
+  if (!status) return print_refusal(status.problem().detail);
+  if (options_.json) return print(status->json);
+  const auto [is_enabled, hits, left_ms] = status->value;
+  if (!is_enabled) return print("faults are off: the option admin.faults turns them on");
+  const auto state = left_ms > 0
+                         ? "the fault ends in " + std::to_string((left_ms + 999) / 1000) + " s"
+                         : "no fault is active";
+  return print(state + "; commands hit: " + std::to_string(hits));
 }
 
 int ctl_command::list_regions() {

@@ -31,6 +31,10 @@ enum class ctl_action {
   purge,
   format,
   restore,
+  kill_actor,
+  set_fault,
+  show_fault,
+  end_fault,
   top,
   verify_index,
   roles,
@@ -54,6 +58,9 @@ struct ctl_options {
   std::vector<std::string> roles;
   std::string checkpoint;  ///< file with the JSON of an earlier `audit-log verify`
   market_import::import_options import_file;
+  std::int64_t fault_times = 1;
+  std::int64_t fault_seconds = 60;
+  std::int64_t fault_delay_ms = 0;  ///< 0 drops the commands
   std::uint32_t partition = 0;
   std::int64_t times = 0;   ///< `top` ends after so many tables; 0: no limit
   std::uint64_t as_of = 0;  ///< `inspect` shows the entity after this event; 0: now

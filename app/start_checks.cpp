@@ -54,6 +54,7 @@ class start_checker {
     check_cluster();
     check_services();
     check_carrier();
+    check_faults();
     check_market();
     check_backups();
     return std::move(report_);
@@ -142,6 +143,12 @@ class start_checker {
     require(check_messaging_options(options_));
     has_valid_provider_ = require(load_payment_provider(options_));
     has_valid_bucket_ = require(check_s3_options(options_));
+  }
+
+  void check_faults() {
+    if (*options_.admin_faults && payment_mode_of(options_).is_live())
+      report_.faults.emplace_back(
+          "admin.faults is only for markets without live payments. Turn it off.");
   }
 
   void check_carrier() {

@@ -215,6 +215,10 @@ struct options {
   option<bool> safeguards_enabled{
       all, "safeguards.enabled", false,
       "Whether the safeguards against cheating apply, until the owner has saved their own choice."};
+  option<bool> admin_faults{
+      all, "admin.faults", false,
+      "Whether operators can kill actors, and drop or delay commands, through this node. A node "
+      "with a live payment provider refuses to start with it."};
 
   // -- limits of an HTTP connection ---------------------------------------------------------------
   option<std::int64_t> limits_request_line_bytes{

@@ -205,6 +205,7 @@ add_library(resalehub_gateway STATIC
   api/operations/cluster_admin.cpp
   api/operations/documentation.cpp
   api/operations/entity_trace.cpp
+  api/operations/faults.cpp
   api/operations/monitoring.cpp
   api/operations/node_monitor.cpp
   api/operations/old_metric_names.cpp

@@ -30,6 +30,7 @@ api_resource documentation_routes();
 api_resource monitoring_routes();
 api_resource cluster_admin_routes();
 api_resource backup_routes();
+api_resource fault_routes();
 api_resource sandbox_payment_routes();
 api_resource carrier_routes();
 
@@ -72,7 +73,8 @@ const std::vector<api_resource>& api_resources() {
                                  cluster_admin_routes,  backup_routes,
                                  book_routes,           fee_routes,
                                  journal_routes,        statement_routes,
-                                 carrier_routes,        sandbox_payment_routes})
+                                 carrier_routes,        sandbox_payment_routes,
+                                 fault_routes})
       if (auto one = function(); !one.routes.empty()) out.push_back(std::move(one));
     for (auto& group : out) complete_routes(group);
     return out;

@@ -48,6 +48,7 @@ struct host_limits {
 };
 
 struct runtime_metrics;
+class request_gate;
 
 struct host_ports {
   clock_port* clock = nullptr;
@@ -67,6 +68,7 @@ struct host_ports {
   const settings_source* settings = nullptr;  ///< see `context::settings`
   const clock_guard* guard = nullptr;  ///< the same object as `clock`; null: `clock` is trusted
   const operating_pointer* operations = nullptr;  ///< the node replaces it atomically
+  request_gate* gate = nullptr;
 };
 
 /// Returns null in a test without a node.

@@ -64,6 +64,9 @@ enum class request_mode : std::uint8_t {
   backup,    ///< one step of a backup of the partition (cluster/node/partition_backup.hpp)
   move,      ///< one step of a split or merge (cluster/node/moves/move_step.hpp)
   progress,  ///< asks a partition's leader how far its replicas are
+  /// Kills the actor of the receiver, if there is one, and sets the `live_fault` in the body, if
+  /// there is one. The response is a `live_fault_report`.
+  fault,
 };
 
 /// A request to one entity. Exactly one response arrives at `sink`: the entity's reply, its

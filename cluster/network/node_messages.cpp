@@ -4,7 +4,8 @@
 
 namespace resalehub {
 
-BOOST_DESCRIBE_ENUM(request_mode, command, keyed, query, inspect, erase, backup, move, progress)
+BOOST_DESCRIBE_ENUM(request_mode, command, keyed, query, inspect, erase, backup, move, progress,
+                    fault)
 BOOST_DESCRIBE_ENUM(replica_command_kind, change, lead)
 BOOST_DESCRIBE_ENUM(family, records, events, rows, requests, queue)
 RESALEHUB_DESCRIBE(listed_row, partition, key, value)

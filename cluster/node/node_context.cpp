@@ -72,6 +72,7 @@ node_context::node_context(const node_actors_options& given_options,
   host.parts = options.parts;
   host.settings = ports.settings;
   host.guard = &clock;
+  host.gate = ports.gate;
   host.operations = &operations_;
   publish_operations(ports.known);
   publish_view(ports.known, {});

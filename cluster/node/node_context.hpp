@@ -53,6 +53,7 @@ struct node_actors_ports {
   std::function<std::unique_ptr<applier>(state_store&, std::size_t, applied_callback)> make_applier;
   std::function<std::unique_ptr<state_reader>(const state_store&)> make_reader;
   index_plugin index = {};
+  request_gate* gate = nullptr;
   /// Makes the threads of the search index. If it is empty, the index uses those of `make_reader`.
   std::function<std::unique_ptr<state_reader>(const state_store&)> make_search_worker;
   roster known;  ///< the nodes of the cluster, as stored by `save_roster`

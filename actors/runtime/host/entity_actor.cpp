@@ -64,7 +64,8 @@ entity_response entity_actor::process(const entity_request& request) {
     case request_mode::keyed: decide(request, response); break;
     case request_mode::query: answer_query(request, response); break;
     case request_mode::inspect: inspect(request, response); break;
-    case request_mode::erase: fail("the entity host carries out erasures itself");
+    case request_mode::fault:
+    case request_mode::erase: fail("the entity host carries out faults and erasures itself");
     case request_mode::progress:
     case request_mode::backup:
     case request_mode::move: fail("the partition actor carries out backups and moves itself");

@@ -118,6 +118,7 @@ void entity_host::accept_request(request_envelope request) {
   if (request.deadline <= now)
     return refuse(
         {code::deadline_exceeded, "the deadline passed before the request was processed"});
+  if (request.mode == request_mode::fault) return accept_fault(request);
   if (is_too_busy_for(request))
     return refuse({code::overloaded, "too many requests wait for this partition"});
   const auto* kind = ports_.kinds(request.to.kind);
@@ -146,7 +147,8 @@ void entity_host::accept_request(request_envelope request) {
   }
   if (!entry.awaiting_record && is_refused_on_full_disk(entry.envelope, ports_))
     return respond_and_erase(number, full_disk_problem());
-  send_to_entity(number);
+  if (runs_rules && gate() != nullptr) pass_gate(number, entry.envelope);
+  else send_to_entity(number);
 }
 
 /// Returns true if the request must be refused because too many are pending. A deferred request may

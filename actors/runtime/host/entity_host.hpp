@@ -50,6 +50,7 @@
 #include "actors/runtime/host/entity_cache.hpp"
 #include "actors/runtime/host/erasure_queue.hpp"
 #include "actors/runtime/host/idempotency_expiry.hpp"
+#include "actors/runtime/host/live_faults.hpp"
 #include "actors/runtime/host/outbox.hpp"
 #include "actors/runtime/host/request_table.hpp"
 #include "actors/runtime/host/retention_sweep.hpp"
@@ -159,6 +160,13 @@ class entity_host {
   void finish_inspection(std::uint64_t number, pending_request& entry);
   void erase_if_finished(std::uint64_t number, const pending_request& entry);
   void reload_failed_entities();
+  void abandon_request(std::uint64_t number, const problem& why);
+
+  /// Returns null unless a fault is injected.
+  request_gate* gate() { return faults_.is_active() ? &faults_ : ports_.gate; }
+  void accept_fault(const request_envelope& request);
+  void pass_gate(std::uint64_t number, const request_envelope& request);
+  void release_delayed_requests();
 
   void start_erasure_step();
   void on_erasure_step(std::uint64_t number, erasure_outcome outcome);
@@ -189,6 +197,8 @@ class entity_host {
   entity_cache entities_;
   request_table requests_;
   circuit_breaker breaker_;
+  live_faults faults_{*ports_.clock};
+  std::map<std::uint64_t, std::function<bool()>> delayed_requests_;  ///< by request number
   scan_queue scans_;
   outbox outbox_;
   timers timers_;

@@ -75,6 +75,7 @@ std::optional<request_envelope> entity_host::make_chain_request(const outgoing_d
     return std::nullopt;
   if (breaker_.has_failures() && breaker_.is_paused(request->to, ports_.clock->steady_now()))
     return std::nullopt;
+  if (auto* faults = gate(); faults != nullptr && !faults->may_chain(*request)) return std::nullopt;
   return request;
 }
 

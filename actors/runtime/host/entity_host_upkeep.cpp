@@ -31,6 +31,7 @@ void entity_host::tick() {
   breaker_.forget_old_failures(ports_.clock->steady_now());
   recent_commands_ = 0;
   move_chains_to_outbox();  // so that a slow receiver cannot keep the batch open
+  release_delayed_requests();
   if (!leading_ || draining_) return;
   sweep_.tick();
   totals_.tick();
@@ -170,14 +171,19 @@ void entity_host::on_actor_down(const caf::actor_addr& actor) {
       erase_if_finished(number, *entry);
       continue;
     }
-    const auto trigger = entry->envelope.trigger_key;
-    respond_and_erase(number, problem{code::internal, "the entity failed; nothing was changed"});
-    if (trigger.empty()) continue;
-    if (keys::is_timer(trigger)) timers_.postpone(trigger, now);
-    else outbox_.retry_later(trigger, now);
+    abandon_request(number, {code::internal, "the entity failed; nothing was changed"});
   }
   reload_failed_entities();
   start_erasure_step();
+}
+
+/// Ends a request that was not decided. A timer fires again, and an answer is fetched again.
+void entity_host::abandon_request(std::uint64_t number, const problem& why) {
+  const auto trigger = requests_.find(number)->envelope.trigger_key;
+  respond_and_erase(number, why);
+  if (trigger.empty()) return;
+  if (keys::is_timer(trigger)) timers_.postpone(trigger, ports_.clock->steady_now());
+  else outbox_.retry_later(trigger, ports_.clock->steady_now());
 }
 
 void entity_host::reload_failed_entities() {
@@ -238,6 +244,8 @@ void entity_host::stop_leading(const problem& why) {
   running_chain_steps_.clear();
   finished_deliveries_.clear();
   timers_.clear();
+  faults_.set({});
+  delayed_requests_.clear();
   unconfirmed_.clear();
   if (has_bug(bug::commit_term_unchecked)) return;
   requests_.refuse_all(why);

@@ -85,14 +85,4 @@ const entity_kind* watched_kinds::find(kind_prefix prefix) const {
   return nullptr;
 }
 
-/// A packed variant is a map of one entry: 0x81, then its key, a string of up to 255 bytes.
-std::string_view type_in(std::string_view bytes) {
-  const auto at = [&](std::size_t n) { return static_cast<std::uint8_t>(bytes[n]); };
-  if (bytes.size() < 2 || at(0) != 0x81) return {};
-  constexpr std::uint8_t short_string = 0xa0, string_8 = 0xd9;
-  if ((at(1) & 0xe0) == short_string) return bytes.substr(2, at(1) & 0x1f);
-  if (at(1) == string_8 && bytes.size() > 2) return bytes.substr(3, at(2));
-  return {};
-}
-
 }  // namespace resalehub::simulation

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "actors/entity/entity_kind.hpp"
+#include "actors/runtime/host/request_gate.hpp"
 
 namespace resalehub::simulation {
 
@@ -35,8 +36,6 @@ class watched_kinds {
   std::vector<std::size_t> slots_;
 };
 
-/// Returns the name of the alternative that a packed variant holds. Empty if the bytes are not a
-/// variant.
-std::string_view type_in(std::string_view packed_variant);
+using resalehub::type_in;
 
 }  // namespace resalehub::simulation

@@ -2,6 +2,7 @@ import { useInfiniteQuery } from '@tanstack/react-query';
 
 import { Button } from '../ui/button';
 import { call, useAdmin } from './admin';
+import { KillActor } from './kill_actor';
 import { Alert, utcTime, words } from './parts';
 
 interface Inspected {
@@ -93,6 +94,7 @@ export function Entity({ id, asOf }: { id: string; asOf: number }) {
       </p>
       <div className="panels wide">
         <div className="panel-column">
+          <KillActor key={id} id={id} />
           <Trace id={id} />
           <section className="panel" aria-label="History">
             <h2>History</h2>
