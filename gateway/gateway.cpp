@@ -96,7 +96,7 @@ struct gateway::parts {
                .keys = derive_secrets(secret),
                .tokens = access_token_signer{derive_secrets(secret).signing_seed, options.tokens},
                .pictures = std::make_shared<picture_decoder>(*options.set),
-               .passwords = make_argon2_hasher(options.passwords),
+               .passwords = ports.make_password_hasher(options.passwords),
                .verify_thread = std::make_shared<worker_pool>(1, SIZE_MAX),
                .imports = std::make_shared<import_threads>()},
         site(loop_count),

@@ -85,6 +85,8 @@ class loaded_entity {
   virtual std::unique_ptr<personal_data_holder> personal_data() { return nullptr; }
   /// Returns nothing if the entity declares no senders, which only those of tests may do.
   virtual std::vector<command_description> commands() const { return {}; }
+  /// Returns false if the type is neither a command nor a query of this entity.
+  virtual bool takes(const std::type_info&) const { return true; }
   virtual bool has_personal_fields() const { return false; }  ///< in its state or events
 };
 

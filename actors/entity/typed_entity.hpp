@@ -58,6 +58,14 @@ std::optional<problem> check_reply(const reply_codec& declared, const std::type_
 void encode_replies(const loaded_entity& entity, std::span<const reply_codec> codecs,
                     const context& ctx, packed_decision& out);
 
+template <class... Messages>
+bool has_alternative(const std::variant<Messages...>*, const std::type_info& type) {
+  for (const auto* one : {&typeid(Messages)...})
+    if (*one == type) return true;
+  return false;
+}
+inline bool has_alternative(const void*, const std::type_info&) { return false; }
+
 struct view_inspector {
   std::span<const std::string> looked_up;
   std::vector<entity_id> ids = {};
@@ -269,6 +277,11 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
       }
     }
     return all;
+  }
+
+  bool takes(const std::type_info& type) const override {
+    return typed_entity_detail::has_alternative(static_cast<const Command*>(nullptr), type) ||
+           typed_entity_detail::has_alternative(static_cast<const Query*>(nullptr), type);
   }
 
   bool has_personal_fields() const override {

@@ -71,6 +71,7 @@ struct gateway_ports {
   /// Runs `listing_files::pack_workbook` in a child process, and blocks. If it is empty, as in a
   /// program that has no such subcommand, workbooks are read in this process.
   std::function<result<std::string>(std::string_view)> pack_workbook = {};
+  decltype(&make_argon2_hasher) make_password_hasher = make_argon2_hasher;
 };
 
 struct gateway_services {

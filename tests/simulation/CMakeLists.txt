@@ -148,6 +148,8 @@ add_library(resalehub_kit STATIC
   kit/actor_fault.cpp
   kit/interposed_node.cpp
   kit/interposer.cpp
+  kit/interposer_entities.cpp
+  kit/sequence_diagram.cpp
   kit/test_cluster.cpp
   kit/watched_kinds.cpp
 )

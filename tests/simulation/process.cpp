@@ -65,6 +65,11 @@ caf::actor_system_config& without_threads(caf::actor_system_config& config) {
 
 }  // namespace
 
+bool process_environment::is_flaky(const std::string& port) const {
+  if (flaky != flaky_providers::by_seed) return flaky == flaky_providers::all;
+  return random_stream(seed, port).chance(half_per_million);
+}
+
 process::process(const process_environment& environment, const process_machine& on)
     : machine_(on.number),
       persisted_(on.persisted),
@@ -158,18 +163,18 @@ void process::open_payment(const process_environment& environment) {
   payment_ = make_sandbox_payment_port(*own_router_);
   const auto provider_stream =
       "payment/" + std::to_string(machine_) + "/" + std::to_string(persisted_.incarnation);
-  if (random_stream(environment.seed, "payment").chance(half_per_million))
+  if (environment.is_flaky("payment"))
     payment_ = std::make_unique<flaky_payment_port>(
         std::move(payment_), environment.time, random_stream(environment.seed, provider_stream));
   external_ports["payment"] = payment_.get();
   payout_ = make_sandbox_payout_port(*own_router_);
-  if (random_stream(environment.seed, "payout").chance(half_per_million))
+  if (environment.is_flaky("payout"))
     payout_ = std::make_unique<flaky_payment_port>(
         std::move(payout_), environment.time,
         random_stream(environment.seed, provider_stream + "/payout"));
   external_ports["payout"] = payout_.get();
   carrier_ = make_sandbox_carrier_port(*own_router_);
-  if (random_stream(environment.seed, "carrier").chance(half_per_million))
+  if (environment.is_flaky("carrier"))
     carrier_ = std::make_unique<flaky_payment_port>(
         std::move(carrier_), environment.time,
         random_stream(environment.seed, provider_stream + "/carrier"));

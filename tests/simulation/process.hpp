@@ -52,6 +52,10 @@ struct node_hooks {
   std::function<void(process&)> after_turn;
 };
 
+/// A flaky provider loses and delays calls and answers. By the seed, each is so in half of the
+/// runs.
+enum class flaky_providers : std::uint8_t { by_seed, none, all };
+
 /// The objects that all processes of a run share.
 struct process_environment {
   timeline& time;
@@ -65,6 +69,9 @@ struct process_environment {
   node_hooks hooks;
   bool has_settings = false;    ///< otherwise the rules see no settings of the market
   bool has_safeguards = false;  ///< needs `has_settings`
+  flaky_providers flaky = flaky_providers::by_seed;
+
+  bool is_flaky(const std::string& port) const;
 };
 
 /// The parts of a machine that outlive its processes.

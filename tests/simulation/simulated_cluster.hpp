@@ -90,6 +90,7 @@ class simulated_cluster {
   const run_options& options() const { return options_; }
   /// Changes take effect when a node starts.
   node_actors_options& options_of_nodes() { return environment_.options; }
+  process_environment& environment() { return environment_; }
   trace& log() { return log_; }
   std::uint32_t machines() const { return options_.machines; }
   simulated_machine& at(machine_number number) { return *machines_.at(number - 1); }

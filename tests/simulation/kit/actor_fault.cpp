@@ -1,4 +1,5 @@
 #include "tests/simulation/kit/actor_fault.hpp"
+#include <climits>
 
 namespace resalehub::simulation {
 namespace {
@@ -28,9 +29,12 @@ std::string_view name_of(fault_action action) {
 
 std::string to_text(const message_selector& message) {
   const auto& filter = message.filter;
-  std::string out = std::string(message.type) + " no. " + std::to_string(filter.nth);
-  if (filter.times > 1) out += " and " + std::to_string(filter.times - 1) + " more";
+  std::string out = std::string(message.type.empty() ? "message" : message.type) + " no. " +
+                    std::to_string(filter.nth);
+  if (filter.times == INT_MAX) out += " and all later ones";
+  else if (filter.times > 1) out += " and " + std::to_string(filter.times - 1) + " more";
   if (!filter.to_entity.is_none()) out += " to " + to_text(filter.to_entity);
+  if (filter.to_kind != kind_prefix{}) out += " to any " + filter.to_kind.text() + "_";
   if (filter.from_machine != 0) out += " from machine " + std::to_string(filter.from_machine);
   if (filter.to_machine != 0) out += " to machine " + std::to_string(filter.to_machine);
   return out;
@@ -46,6 +50,9 @@ actor_fault delay(const message_selector& message, milliseconds by) {
 }
 actor_fault duplicate(const message_selector& message) {
   return {.action = fault_action::duplicate, .message = message};
+}
+actor_fault duplicate_late(const message_selector& message, milliseconds after) {
+  return {.action = fault_action::duplicate, .message = message, .delay = after};
 }
 actor_fault reorder(const message_selector& message) {
   return {.action = fault_action::reorder, .message = message};
@@ -64,9 +71,15 @@ actor_fault crash_sender(const message_selector& message) {
 }
 
 std::string to_text(const actor_fault& fault) {
-  auto out = to_text(fault.message) + ": " + std::string(name_of(fault.action));
-  if (fault.action == fault_action::delay)
-    out += " by " + std::to_string(fault.delay.count()) + " ms";
+  return to_text(fault.message) + ": " + describe_effect(fault);
+}
+
+std::string describe_effect(const actor_fault& fault) {
+  std::string out{name_of(fault.action)};
+  if (fault.action == fault_action::duplicate && fault.delay.count() > 0)
+    out += ", the copy delayed";
+  if (fault.delay == until_released) out += " until its release";
+  else if (fault.delay.count() > 0) out += " by " + std::to_string(fault.delay.count()) + " ms";
   if (fault.action == fault_action::refuse)
     out += " with " + std::string(code_row_of(fault.error).name);
   if (fault.action == fault_action::throw_in_handler || fault.action == fault_action::kill_receiver)

@@ -117,4 +117,14 @@ std::function<void()> interposed_node::deferred_refusal(const resalehub::request
   };
 }
 
+std::function<void()> interposed_node::renewed_request(resalehub::request_envelope request) {
+  const auto left = request.deadline - ports_.clock->steady_now();
+  return [self = std::weak_ptr(self_), request = std::move(request), left]() mutable {
+    const auto there = self.lock();
+    if (!there) return;
+    request.deadline = (*there)->ports_.clock->steady_now() + left;
+    (*there)->deferred_request(request)();
+  };
+}
+
 }  // namespace resalehub::simulation

@@ -52,6 +52,8 @@ class interposed_node final : private interposed_links_owner, public node_actors
   /// if the process has ended by then.
   std::function<void()> deferred_request(resalehub::request_envelope request);
   std::function<void()> deferred_refusal(const resalehub::request_envelope& request, problem why);
+  /// Like `deferred_request`, but the time until the deadline starts again.
+  std::function<void()> renewed_request(resalehub::request_envelope request);
 
  private:
   interposer& interposer_;

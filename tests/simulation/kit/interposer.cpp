@@ -45,33 +45,26 @@ class committed_entity_ids final : public write_visitor {
   }
 };
 
-/// Receives the response to a duplicated request.
-class discarding_sink final : public response_sink {
- public:
-  void deliver(std::vector<response_envelope>) override {}
-};
-
 std::string path_between(machine_number from, machine_number to) {
   return std::to_string(from) + " to " + std::to_string(to);
-}
-
-bool hits_receiver(fault_action action) {
-  return action == fault_action::throw_in_handler || action == fault_action::kill_receiver;
 }
 
 }  // namespace
 
 // -- setup ----------------------------------------------------------------------------------------
 
-node_hooks interposer::hooks() {
+node_hooks interposer::hooks(bool has_chains, const settings_source* settings) {
   node_hooks out;
-  out.make_actors = [this](process& of, const node_actors_options& options,
-                           const node_actors_ports& ports) -> std::unique_ptr<node_actors> {
+  out.make_actors = [=, this](process& of, const node_actors_options& options,
+                              const node_actors_ports& ports) -> std::unique_ptr<node_actors> {
     exceptions_.erase(of.machine());
     end_after_commit_.erase(of.machine());
-    auto without_chains = options;  // a step of a chain is no message that a fault could hit
-    without_chains.limits.chain_steps_max = 0;
-    return std::make_unique<interposed_node>(*this, of, without_chains, ports);
+    auto own_options = options;
+    if (!has_chains) own_options.limits.chain_steps_max = 0;
+    auto own_ports = ports;
+    own_ports.gate = this;
+    if (settings != nullptr) own_ports.settings = settings;
+    return std::make_unique<interposed_node>(*this, of, own_options, own_ports);
   };
   out.before_turn = [this](process& of, caf::resumable& job) {
     acting_ = &of;
@@ -94,7 +87,61 @@ machine_number interposer::machine_of(node_number node) const {
 
 // -- faults ---------------------------------------------------------------------------------------
 
-void interposer::inject(const actor_fault& fault) { faults_.push_back({.fault = fault}); }
+std::string interposer::find_obstacle(const actor_fault& fault) const {
+  const auto& filter = fault.message.filter;
+  if (filter.times < 1) return "`times` must be at least 1";
+  if (std::max(filter.from_machine, filter.to_machine) > cluster_->machines())
+    return "the cluster has no such machine";
+  if (fault.message.kind == message_kind::between_nodes) return {};
+  if (!filter.to_entity.is_none()) {
+    if (hits_receiver(fault.action) && kind(filter.to_entity.kind) == nullptr)
+      return "the kit does not watch this entity's kind";
+    return selects(fault.message, filter.to_entity) ? "" : "this entity does not take this type";
+  }
+  for (const auto* one : kinds_.all())
+    if (selects(fault.message, {.kind = one->prefix})) return {};
+  return "no selected kind of entity takes this type as a command or a query";
+}
+
+std::size_t interposer::inject(const actor_fault& fault) {
+  faults_.push_back({.fault = fault});
+  return faults_.size() - 1;
+}
+
+void interposer::end_fault(std::size_t number) {
+  auto& one = faults_.at(number);
+  one.has_ended = true;
+  for (auto& send : std::exchange(one.parked, {})) cluster_->time().after(0, std::move(send));
+  busy_until_ = std::max(busy_until_, cluster_->time().now());
+}
+
+bool interposer::release_copies() {
+  bool has_released = false;
+  for (std::size_t n = 0; n < faults_.size(); ++n)
+    if (faults_[n].fault.action == fault_action::duplicate && !faults_[n].parked.empty()) {
+      end_fault(n);
+      has_released = true;
+    }
+  return has_released;
+}
+
+bool interposer::is_blocking() const {
+  return std::ranges::any_of(faults_, [](const injected_fault& one) {
+    const bool is_outage = one.fault.message.type.empty() && !one.has_ended;
+    return is_outage || (one.fault.action == fault_action::delay && !one.parked.empty());
+  });
+}
+
+void interposer::send_later(const actor_fault& fault, std::function<void()> send) {
+  if (fault.delay == until_released) {
+    const auto holder =
+        std::ranges::find_if(faults_, [&](const auto& one) { return &one.fault == &fault; });
+    return holder->parked.push_back(std::move(send));
+  }
+  const auto wait = std::max<virtual_ns>(fault.delay.count() * millisecond_ns, microsecond_ns);
+  busy_until_ = std::max(busy_until_, cluster_->time().now() + wait);
+  cluster_->time().after(wait, std::move(send));
+}
 
 void interposer::kill_partition_leader(keys::partition_number partition, int nth_commit) {
   partition_kills_.push_back({.partition = partition, .commits_left = nth_commit});
@@ -135,7 +182,8 @@ void interposer::after_messages(std::uint64_t nth, std::function<void()> what) {
 }
 
 void interposer::remove_pending() {
-  faults_.clear();
+  for (std::size_t n = 0; n < faults_.size(); ++n) end_fault(n);
+  kill_when_loaded_.clear();
   partition_kills_.clear();
   stalls_.clear();
   kill_after_commit_.clear();
@@ -154,7 +202,7 @@ void interposer::record(const std::string& what) {
 std::vector<std::string> interposer::pending() const {
   std::vector<std::string> out;
   for (const auto& one : faults_)
-    if (one.hits < one.fault.message.filter.times) out.push_back(to_text(one.fault));
+    if (one.hits == 0) out.push_back(to_text(one.fault));
   for (const auto& [machine, one] : exceptions_)
     out.push_back("on machine " + std::to_string(machine) + ": " + one.why);
   for (const auto& machine : end_after_commit_)
@@ -172,7 +220,7 @@ const actor_fault* interposer::find_fault(std::string_view type,
                                           const std::function<bool(const actor_fault&)>& suits) {
   for (auto& one : faults_) {
     const auto& message = one.fault.message;
-    if (message.type != type || one.hits == message.filter.times || !suits(one.fault)) continue;
+    if (!one.wants(type) || !suits(one.fault)) continue;
     if (++one.seen < message.filter.nth) continue;
     ++one.hits;
     record(to_text(one.fault));
@@ -202,94 +250,7 @@ void interposer::release(const std::string& path) {
   }
 }
 
-// -- requests of clients and entities -------------------------------------------------------------
-
-bool interposer::suits_request(const actor_fault& fault, machine_number at,
-                               const resalehub::request_envelope& request) const {
-  const auto& filter = fault.message.filter;
-  if (fault.message.kind != message_kind::to_entity) return false;
-  // Without a receiver, only entities of the registered kinds are hit.
-  if (filter.to_entity.is_none() ? kind(request.to.kind) == nullptr
-                                 : filter.to_entity != request.to)
-    return false;
-  if (filter.from_machine != 0 && filter.from_machine != at) return false;
-  switch (fault.action) {
-    case fault_action::throw_in_handler: return false;  // see on_decision
-    case fault_action::kill_receiver: {
-      const auto found = loaded_.find(request.to);
-      return fault.when == moment::before && found != loaded_.end() && is_loaded(found->second);
-    }
-    case fault_action::duplicate: return request.mode != request_mode::command;
-    case fault_action::drop:
-    case fault_action::delay:
-    case fault_action::reorder:
-    case fault_action::refuse:
-    case fault_action::crash_sender: return true;
-  }
-  fail("every action is handled above");
-}
-
-bool interposer::on_request(interposed_node& at, resalehub::request_envelope& request) {
-  if (!at.running_process().failure().empty()) return false;
-  throw_planned_exception(at.running_process());
-  const auto machine = at.running_process().machine();
-  release(to_text(request.to));
-  const auto* fault = find_fault(type_in(request.body), [&](const actor_fault& one) {
-    return suits_request(one, machine, request);
-  });
-  if (fault == nullptr) return false;
-  auto& time = cluster_->time();
-  switch (fault->action) {
-    case fault_action::drop: return drop_request(at, request), true;
-    case fault_action::delay:
-      time.after(fault->delay.count() * millisecond_ns, at.deferred_request(request));
-      return true;
-    case fault_action::reorder:
-      return hold(to_text(request.to), at.deferred_request(request)), true;
-    case fault_action::refuse:
-      time.after(0, at.deferred_refusal(request, {fault->error, "refused by an injected fault"}));
-      return true;
-    case fault_action::duplicate: {
-      auto copy = request;
-      copy.sink = std::make_shared<discarding_sink>();
-      time.after(microsecond_ns, at.deferred_request(std::move(copy)));
-      return false;
-    }
-    case fault_action::crash_sender: return end_node(machine, "it has sent a message"), false;
-    case fault_action::kill_receiver: return kill_entity(request.to), false;
-    case fault_action::throw_in_handler: return false;
-  }
-  fail("every action is handled above");
-}
-
-/// The sender gets an error when the deadline has passed.
-void interposer::drop_request(interposed_node& at, const resalehub::request_envelope& request) {
-  const auto left = request.deadline - at.ports().clock->steady_now();
-  const auto wait = std::max<virtual_ns>(0, left.count() * millisecond_ns);
-  cluster_->time().after(
-      wait, at.deferred_refusal(request, {code::deadline_exceeded, "no answer in time"}));
-}
-
-// -- entities -------------------------------------------------------------------------------------
-
-void interposer::on_decision(const entity_id& who, std::string_view type, stage at) {
-  if (acting_ == nullptr || !acting_->failure().empty()) return;
-  const auto machine = acting_->machine();
-  const entity_actor_place here{.machine = machine, .actor = acting_actor_};
-  loaded_[who] = here;
-  leaders_[cluster_->partition_of(who.slot)] = machine;
-  const auto* fault = find_fault(type, [&](const actor_fault& one) {
-    const auto& filter = one.message.filter;
-    if (one.message.kind != message_kind::to_entity || !hits_receiver(one.action)) return false;
-    if (!filter.to_entity.is_none() && filter.to_entity != who) return false;
-    if (at == stage::after) return one.when != moment::before;
-    return one.when == moment::before && one.action == fault_action::throw_in_handler;
-  });
-  if (fault == nullptr) return;
-  if (fault->action == fault_action::throw_in_handler) throw injected_failure(to_text(*fault));
-  if (fault->when == moment::after_decision) kill(here);
-  else kill_after_commit_.insert(who);
-}
+// -- commits --------------------------------------------------------------------------------------
 
 void interposer::on_commit(process& at, const committed_entries& entries) {
   if (!at.failure().empty()) return;
@@ -339,18 +300,17 @@ interposer::send_decision interposer::on_send(interposed_links& by, const outgoi
            (filter.to_machine == 0 || filter.to_machine == to);
   });
   if (fault == nullptr) return send_decision::send;
-  auto& time = cluster_->time();
   switch (fault->action) {
     case fault_action::drop: return send_decision::taken;
     case fault_action::delay:
-      time.after(fault->delay.count() * millisecond_ns, by.deferred_send(what));
+      send_later(*fault, by.deferred_send(what));
       return send_decision::taken;
     case fault_action::reorder:
       hold(path_between(from, to), by.deferred_send(what));
       return send_decision::taken;
     case fault_action::refuse: return send_decision::refused;
     case fault_action::duplicate:
-      time.after(microsecond_ns, by.deferred_send(what));
+      send_later(*fault, by.deferred_send(what));
       return send_decision::send;
     case fault_action::crash_sender:
       end_node(from, "it has sent a message");

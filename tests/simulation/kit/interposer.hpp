@@ -11,7 +11,9 @@
 #include <string>
 #include <vector>
 
+#include <caf/fwd.hpp>
 #include "tests/simulation/kit/actor_fault.hpp"
+#include "tests/simulation/kit/sequence_diagram.hpp"
 #include "tests/simulation/kit/watched_kinds.hpp"
 #include "tests/simulation/simulated_cluster.hpp"
 
@@ -33,7 +35,7 @@ struct injected_failure : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-class interposer : private decision_listener {
+class interposer : public request_gate, private decision_listener {
  public:
   interposer() : kinds_(*this) {}
 
@@ -41,13 +43,20 @@ class interposer : private decision_listener {
   void add_kind(const entity_kind& kind) { kinds_.add(kind); }
   const entity_kind* kind(kind_prefix prefix) const { return kinds_.find(prefix); }
   /// To be given to the cluster, whose nodes then pass through this object.
-  node_hooks hooks();
+  node_hooks hooks(bool has_chains = false, const settings_source* settings = nullptr);
   void set_cluster(simulated_cluster& cluster) { cluster_ = &cluster; }
   /// Returns 0 if no machine has this node.
   machine_number machine_of(node_number node) const;
 
   // -- faults -------------------------------------------------------------------------------------
-  void inject(const actor_fault& fault);
+  /// Returns why the fault can hit nothing, or an empty text.
+  std::string find_obstacle(const actor_fault& fault) const;
+  /// Returns the number of the fault.
+  std::size_t inject(const actor_fault& fault);
+  /// The fault hits nothing more, and the messages that it holds go on.
+  void end_fault(std::size_t number);
+  /// Returns false if no copy of a message was waiting for its release.
+  bool release_copies();
   /// The leader's node ends when the partition makes its nth commit from now, before any response.
   void kill_partition_leader(keys::partition_number partition, int nth_commit);
   void stall_disk(machine_number machine, storage_step step, disk_stall how);
@@ -70,6 +79,15 @@ class interposer : private decision_listener {
   const std::vector<std::string>& happened() const { return happened_; }
   /// The faults that were injected and have hit nothing yet.
   std::vector<std::string> pending() const;
+  /// The latest commands and faults, at most `recorded_messages_max`.
+  const std::deque<message_record>& messages() const { return messages_; }
+  static constexpr std::size_t recorded_messages_max = 4096;
+  message_record make_record(const entity_id& from, const entity_id& to,
+                             std::string_view type) const;
+  /// Returns true while a fault keeps messages back for a time that the test chooses.
+  bool is_blocking() const;
+  /// The time of the latest decision, or at which a delayed or dropped message goes on.
+  virtual_ns busy_until() const { return busy_until_; }
   /// How many messages the actors have handled.
   std::uint64_t messages_handled() const { return messages_handled_; }
 
@@ -77,6 +95,8 @@ class interposer : private decision_listener {
   /// A client's request reaches a node. Returns true if the interposer takes care of it or drops
   /// it.
   bool on_request(interposed_node& at, resalehub::request_envelope& request);
+  bool may_chain(const resalehub::request_envelope& request) override;
+  gate_verdict judge(const resalehub::request_envelope& request) override;
 
   enum class send_decision : std::uint8_t { send, taken, refused };
   struct outgoing_message {
@@ -97,6 +117,14 @@ class interposer : private decision_listener {
     actor_fault fault;
     int seen = 0;
     int hits = 0;
+    bool has_ended = false;
+    std::vector<std::function<void()>> parked =
+        {};  ///< each sends a message that waits for its release
+
+    bool wants(std::string_view type) const {
+      return !has_ended && hits < fault.message.filter.times &&
+             (fault.message.type.empty() || fault.message.type == type);
+    }
   };
   struct partition_kill {
     keys::partition_number partition = 0;
@@ -124,6 +152,17 @@ class interposer : private decision_listener {
   };
 
   void on_decision(const entity_id& who, std::string_view type, stage at) override;
+  void on_decided(const context& ctx, std::string_view type,
+                  const result<packed_decision>& made) override;
+  void add_record(message_record record);
+  void record_hit(const actor_fault& fault, const entity_id& from, const entity_id& to,
+                  std::string_view type);
+  bool selects(const message_selector& message, const entity_id& receiver) const;
+  const actor_fault* find_fault_of(const resalehub::request_envelope& request, machine_number at);
+  /// Calls `send` after the fault's delay, or at its release.
+  void send_later(const actor_fault& fault, std::function<void()> send);
+  void kill_before_decision(const entity_id& who);
+  [[noreturn]] void throw_in_entity(const std::string& why);
   /// Counts a message for all faults that suit it, and returns the first one that hits it, or null.
   const actor_fault* find_fault(std::string_view type,
                                 const std::function<bool(const actor_fault&)>& suits);
@@ -141,12 +180,15 @@ class interposer : private decision_listener {
   simulated_cluster* cluster_ = nullptr;
   translation translation_;
   std::vector<std::string> happened_;
+  std::deque<message_record> messages_;
+  virtual_ns busy_until_ = 0;
 
   // Injected faults.
   std::deque<injected_fault> faults_;
   std::vector<partition_kill> partition_kills_;
   std::vector<planned_stall> stalls_;
   std::set<entity_id> kill_after_commit_;
+  std::set<entity_id> kill_when_loaded_;
   std::set<machine_number> end_after_commit_;
   std::map<machine_number, planned_exception> exceptions_;
   std::map<std::uint64_t, held_message> held_;

@@ -42,10 +42,13 @@ class report_collector final : public caf::event_based_actor {
 
 test_cluster::test_cluster(const cluster_options& options)
     : options_(options),
-      cluster_(std::make_unique<simulated_cluster>(options_of(options), log_, find_entity_kind,
-                                                   interposer_.hooks())),
+      cluster_(std::make_unique<simulated_cluster>(
+          options_of(options), log_, find_entity_kind,
+          interposer_.hooks(options.has_chains, options.settings))),
       random_(options.seed, "kit") {
   interposer_.set_cluster(*cluster_);
+  cluster_->environment().flaky = options.flaky;
+  for (const auto& kind : entity_kinds()) interposer_.add_kind(kind);
   for (const auto machine : options.absent_machines.list()) cluster_->at(machine).absent = true;
 }
 
@@ -67,6 +70,7 @@ pending_response test_cluster::send_packed(const entity_id& to, request_mode mod
                                            const request_options& how) {
   start_cluster();
   pending_response out;
+  out.name_ = interposer_.make_record({}, to, type_in(body)).name();
   resalehub::request_envelope request;
   request.to = to;
   const bool is_of_market = to == controller_id() || find_entity_kind(to.kind) != nullptr;
@@ -90,7 +94,8 @@ result<answer> test_cluster::wait(const pending_response& response) {
   cluster_->run_until_true([&] { return response.arrived(); },
                            (options_.request_timeout + last_attempt).count() * millisecond_ns);
   check_invariants();
-  if (!response.arrived() || !**response.response_) fail("a request got no final response");
+  if (!response.arrived() || !**response.response_)
+    fail("a request got no final response: " + response.name_);
   return ***response.response_;
 }
 
@@ -142,9 +147,28 @@ void test_cluster::run_until(std::string_view description, const std::function<b
 
 // -- faults of messages and actors ----------------------------------------------------------------
 
-void test_cluster::inject(const actor_fault& fault) {
+std::size_t test_cluster::add_fault(const actor_fault& fault) {
   start_cluster();
-  interposer_.inject(fault);
+  if (const auto why = interposer_.find_obstacle(fault); !why.empty())
+    fail(to_text(fault) + " cannot happen: " + why);
+  return interposer_.inject(fault);
+}
+
+void test_cluster::inject(const actor_fault& fault) { add_fault(fault); }
+
+held_messages test_cluster::hold(const message_selector& message) {
+  return held_messages{add_fault(delay(message, until_released))};
+}
+
+void test_cluster::release(held_messages which) {
+  interposer_.end_fault(static_cast<std::size_t>(which));
+}
+
+void test_cluster::take_down(kind_prefix kind, milliseconds time) {
+  const auto number =
+      add_fault(refuse({.type = {}, .filter = {.times = INT_MAX, .to_kind = kind}}));
+  cluster_->time().after(time.count() * millisecond_ns,
+                         [this, number] { interposer_.end_fault(number); });
 }
 
 void test_cluster::kill_entity(const entity_id& who) {
@@ -342,7 +366,47 @@ std::string test_cluster::fault_report() const {
   std::string out = "seed " + std::to_string(options_.seed);
   for (const auto& one : interposer_.happened()) out += "\n  " + one;
   for (const auto& one : interposer_.pending()) out += "\n  has not happened: " + one;
+  for (const std::string port : {"payment", "payout", "carrier"})
+    if (cluster_->environment().is_flaky(port)) out += "\n  the " + port + " provider is flaky";
   return out;
+}
+
+std::vector<message_record> test_cluster::messages() const {
+  auto all = waiting_messages();
+  all.insert(all.begin(), interposer_.messages().begin(), interposer_.messages().end());
+  return all;
+}
+
+std::vector<message_record> test_cluster::waiting_messages(milliseconds time) const {
+  std::map<std::string, message_record> by_key;
+  const auto read = [&](const state_store& store, keys::partition_number partition, instant until) {
+    for (const auto& [key, effect] : read_outbox(store, partition)) {
+      const auto from = keys::parse_outbox(key).entity;
+      if (const auto* call = std::get_if<queued_call>(&effect))
+        (by_key[key] = interposer_.make_record(from, {}, type_in(call->request))).receiver =
+            call->port + "_port";
+      if (const auto* sent = std::get_if<queued_send>(&effect))
+        by_key[key] = interposer_.make_record(from, sent->to, type_in(sent->command));
+    }
+    const auto prefix = keys::timer_prefix(partition);
+    store.scan({family::queue, prefix, keys::prefix_end_key(prefix)},
+               [&](std::string_view key, std::string_view command) {
+                 const auto timer = keys::parse_timer(key);
+                 if (timer.due > until) return false;
+                 by_key[std::string{key}] =
+                     interposer_.make_record(timer.entity, timer.entity, type_in(command));
+                 return true;
+               });
+  };
+  for (machine_number machine = 1; machine <= options_.machines; ++machine)
+    cluster_->read_state(cluster_->at(machine), [&](const state_store& store) {
+      for (keys::partition_number p = 0; p < cluster_->partition_count(); ++p)
+        read(store, p, cluster_->now_at(machine) + time);
+    });
+  std::vector<message_record> all;
+  for (const auto& [key, record] : by_key)
+    all.emplace_back(record).what = message_record::fate::waiting;
+  return all;
 }
 
 void test_cluster::check_invariants() const {
@@ -351,7 +415,8 @@ void test_cluster::check_invariants() const {
 }
 
 void test_cluster::fail(std::string_view why) const {
-  throw cluster_failure(std::string(why) + "; " + fault_report());
+  throw cluster_failure(std::string(why) + "; " + fault_report() + "\n" +
+                        draw_text(waiting_messages()));
 }
 
 }  // namespace resalehub::simulation

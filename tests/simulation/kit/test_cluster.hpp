@@ -28,6 +28,11 @@ struct cluster_options {
   milliseconds request_timeout{30'000};  ///< for a request with all its retries
   /// `small` makes logs compact early and keeps few entities in memory.
   size_limits limits = size_limits::ordinary;
+  /// Deliveries inside a partition share a log entry, as in production. Faults hit them either way.
+  bool has_chains = false;
+  flaky_providers flaky = flaky_providers::by_seed;
+  /// The settings that the rules of all nodes see. They must outlive the cluster.
+  const settings_source* settings = nullptr;
 };
 
 struct request_options {
@@ -45,9 +50,13 @@ class pending_response {
 
  private:
   friend class test_cluster;
+  std::string name_;
   std::shared_ptr<std::optional<client_response>> response_ =
       std::make_shared<std::optional<client_response>>();
 };
+
+/// Names the messages that `test_cluster::hold` keeps back.
+enum class held_messages : std::size_t {};
 
 struct partition_status {
   machine_number leader = 0;  ///< 0: no node leads a majority
@@ -100,7 +109,13 @@ class test_cluster {
                  milliseconds limit = milliseconds{60'000});
 
   // -- faults of messages and actors: see kit/actor_fault.hpp -------------------------------------
+  /// Throws `cluster_failure` with the reason if the fault can hit nothing.
   void inject(const actor_fault& fault);
+  /// Keeps the messages back until `release`. They then arrive, however late it is.
+  held_messages hold(const message_selector& message);
+  void release(held_messages which);
+  /// Refuses all messages to the entities of a kind for some time, also their timers and answers.
+  void take_down(kind_prefix kind, milliseconds time);
   /// Kills the actor of an entity now. The entity must be in memory.
   void kill_entity(const entity_id& who);
   /// The node that leads the partition ends when the nth commit from now is made, before any client
@@ -132,7 +147,7 @@ class test_cluster {
   void replace_machine(machine_number which);
   /// No messages pass between the two sets of machines, in either direction.
   void disconnect(machine_set some, machine_set others, milliseconds time);
-  /// Ends all faults, removes those that have hit nothing yet, and starts all machines.
+  /// Ends all faults, releases the held messages, and starts all machines.
   void end_faults();
 
   // -- membership and leaders ---------------------------------------------------------------------
@@ -152,15 +167,22 @@ class test_cluster {
   bool all_faults_happened() const { return interposer_.pending().empty(); }
   /// The seed and all injected faults with their times, for the message of a failing test.
   std::string fault_report() const;
+  /// The latest commands with their events, the faults that hit them, and then `waiting_messages`.
+  std::vector<message_record> messages() const;
+  /// The deliveries and calls that have not ended, and the timers that are due within `time`.
+  std::vector<message_record> waiting_messages(milliseconds time = {}) const;
   simulated_cluster& cluster() { return *cluster_; }
   interposer& faults() { return interposer_; }
+
+ protected:
+  [[noreturn]] void fail(std::string_view why) const;
 
  private:
   pending_response send_packed(const entity_id& to, request_mode mode, std::string body,
                                const request_options& how);
   void start_fault(fault_kind kind, machine_set some, machine_set others, milliseconds time);
   void check_invariants() const;
-  [[noreturn]] void fail(std::string_view why) const;
+  std::size_t add_fault(const actor_fault& fault);
 
   const cluster_options options_;
   trace log_;

@@ -15,7 +15,7 @@ struct watched_slot {
   decision_listener* listener = nullptr;
   entity_kind watched;
 };
-constexpr std::size_t watched_max = 32;
+constexpr std::size_t watched_max = 512;  ///< for all clusters that exist at the same time
 std::array<watched_slot, watched_max> table;
 
 class watched_entity final : public loaded_entity {
@@ -28,6 +28,7 @@ class watched_entity final : public loaded_entity {
     listener_.on_decision(ctx.self, type, decision_listener::stage::before);
     auto made = inner_->decide(command, ctx);
     listener_.on_decision(ctx.self, type, decision_listener::stage::after);
+    listener_.on_decided(ctx, type, made);
     return made;
   }
   result<answer> ask(std::string_view query, const context& ctx) const override {
@@ -44,6 +45,22 @@ class watched_entity final : public loaded_entity {
   void restore(std::string_view snapshot) override { inner_->restore(snapshot); }
   std::string snapshot() const override { return inner_->snapshot(); }
   std::vector<index_row> index_rows() const override { return inner_->index_rows(); }
+  std::uint64_t shown_version(std::uint64_t events) const override {
+    return inner_->shown_version(events);
+  }
+  std::string view_json(const entity_id& viewer) const override {
+    return inner_->view_json(viewer);
+  }
+  std::string encode_view(const entity_id& viewer) const override {
+    return inner_->encode_view(viewer);
+  }
+  inspected_view inspect_view(std::span<const std::string> parts) const override {
+    return inner_->inspect_view(parts);
+  }
+  figure_list figures() const override { return inner_->figures(); }
+  std::vector<command_description> commands() const override { return inner_->commands(); }
+  bool takes(const std::type_info& type) const override { return inner_->takes(type); }
+  bool has_personal_fields() const override { return inner_->has_personal_fields(); }
   std::unique_ptr<personal_data_holder> personal_data() override { return inner_->personal_data(); }
 
  private:
@@ -51,10 +68,13 @@ class watched_entity final : public loaded_entity {
   decision_listener& listener_;
 };
 
+[[gnu::noinline]] std::unique_ptr<loaded_entity> make_watched_entity(const watched_slot& at) {
+  return std::make_unique<watched_entity>(at.inner->make_entity(), *at.listener);
+}
+
 template <std::size_t Slot>
 std::unique_ptr<loaded_entity> make_entity() {
-  auto& at = table[Slot];
-  return std::make_unique<watched_entity>(at.inner->make_entity(), *at.listener);
+  return make_watched_entity(table[Slot]);
 }
 
 template <std::size_t... Slot>
@@ -76,13 +96,19 @@ void watched_kinds::add(const entity_kind& kind) {
   auto watched = kind;
   watched.make_entity = all[free];
   table[free] = {.inner = &kind, .listener = &listener_, .watched = std::move(watched)};
-  slots_.push_back(free);
+  slots_.insert(slots_.begin(), free);
 }
 
 const entity_kind* watched_kinds::find(kind_prefix prefix) const {
   for (const auto slot : slots_)
     if (table[slot].watched.prefix == prefix) return &table[slot].watched;
   return nullptr;
+}
+
+std::vector<const entity_kind*> watched_kinds::all() const {
+  std::vector<const entity_kind*> kinds;
+  for (const auto slot : slots_) kinds.push_back(&table[slot].watched);
+  return kinds;
 }
 
 }  // namespace resalehub::simulation

@@ -18,6 +18,7 @@ class decision_listener {
   virtual ~decision_listener() = default;
   /// `type` is the name of the command or query.
   virtual void on_decision(const entity_id& who, std::string_view type, stage at) = 0;
+  virtual void on_decided(const context&, std::string_view, const result<packed_decision>&) {}
 };
 
 class watched_kinds {
@@ -27,9 +28,11 @@ class watched_kinds {
   watched_kinds(const watched_kinds&) = delete;
   watched_kinds& operator=(const watched_kinds&) = delete;
 
+  /// Replaces an earlier kind with the same prefix.
   void add(const entity_kind& kind);
   /// Returns the wrapped kind, or null if none with this prefix was added.
   const entity_kind* find(kind_prefix prefix) const;
+  std::vector<const entity_kind*> all() const;
 
  private:
   decision_listener& listener_;
