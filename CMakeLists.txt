@@ -143,12 +143,14 @@ link_first("base;runtime;entity;storage;placement" placement_test)
 link_first("base;runtime;entity;storage;search;actors" search_test)
 link_first("base;runtime;entity;storage;cluster;search;placement;actors"
   runtime_test cluster_test gateway_test simulation simulated_cluster_test fault_matrix_test)
+link_first("base;runtime;entity;storage;cluster;search;placement;simulated_cluster;gateway" stories_test)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   share_header("catch2/catch.hpp;actors/entity/typed_entity.hpp" runtime_test
-    cluster_test placement_test kit_test fault_matrix_test simulated_cluster_test)
+    cluster_test placement_test kit_test fault_matrix_test simulated_cluster_test stories_test)
   share_header("tests/support/every_entity.hpp;${rules_headers};actors/trade/order/order.hpp" actors_test)
   share_header("catch2/catch.hpp;tests/support/gateway_fixture.hpp" gateway_test)
-  foreach(target IN ITEMS simulation_breakable resalehub_simulated_cluster resalehub_kit)
+  foreach(target IN ITEMS simulation_breakable resalehub_breakable_rules
+                          resalehub_simulated_cluster resalehub_kit resalehub_market_kit)
     target_precompile_headers(${target} REUSE_FROM resalehub_actors)
   endforeach()
 endif()

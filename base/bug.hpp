@@ -1,7 +1,7 @@
 #pragma once
 /// When you read the product's code, skip every branch with `has_bug(bug::...)`: it is a deliberate
-/// bug, and `has_bug` is always false outside of the test program simulation_breakable. That
-/// program switches on one bug at a time, to prove that the simulator finds it
+/// bug, and `has_bug` is always false outside of simulation_breakable and stories_test. These
+/// programs switch on one bug at a time, to prove that the simulator finds it
 /// (docs/internals/simulation.md).
 
 #include <cstdint>
@@ -12,6 +12,12 @@ enum class bug : std::uint8_t {
 #define RESALEHUB_BUG(name, sentence) name,
 #include "base/bugs.inc"
 #undef RESALEHUB_BUG
+  // `explore` must find these (tests/simulation/stories/). Each needs a fault on one message.
+  booking_repeated,
+  outdated_report_counted,
+  restock_repeated,
+  reopening_repeated,
+  postage_charged_again,
   none
 };
 

@@ -6,6 +6,7 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/market/seller_report_commands.hpp"
+#include "base/bug.hpp"
 
 namespace resalehub::earning {
 
@@ -147,11 +148,13 @@ decision<event> book_after(state s, std::vector<event> events, const context& ct
                                        .available = s.booked.available - before.booked.available},
                             .sold = sold},
               s.booking ? std::to_string(*s.booking) : ""));
+  if (has_bug(bug::booking_repeated)) std::get<send>(d.effects.back()).is_idempotent = true;
   return d;
 }
 
 result<decision<event>> handle(const state& s, const report& c, const context& ctx) {
-  if (c.order_version <= s.latest.order_version) return decision<event>{};
+  if (c.order_version <= s.latest.order_version && !has_bug(bug::outdated_report_counted))
+    return decision<event>{};
   reported e{.order = order_id{ctx.caller}, .latest = c, .available_at = s.available_at};
   if (c.stage == order_stage::received && !e.available_at) e.available_at = ctx.now + c.hold_ms;
   return book_after(s, {e}, ctx);

@@ -228,6 +228,7 @@ decision<event> advance(const state& before, const event& e, const context& ctx)
   } else if (is_undone(s) && !s.carried_to) {
     d.effects.emplace_back(
         send_to(balance::derive_id(seller), balance::reopen{amount}, std::string{reopen_tag}));
+    if (has_bug(bug::reopening_repeated)) std::get<send>(d.effects.back()).is_idempotent = true;
   }
   return d;
 }

@@ -119,6 +119,7 @@ set(breakable_rules
   actors/integration/event_log.cpp
   actors/money/balance.cpp
   actors/money/books.cpp
+  actors/money/earning.cpp
   actors/money/payment_books.cpp
   actors/money/payment_flow.cpp
   actors/money/payout.cpp
@@ -126,11 +127,17 @@ set(breakable_rules
   actors/shipping/shipment.cpp
   actors/trade/offer/offer_items.cpp
   actors/trade/order/order_credit.cpp
+  actors/trade/order/order_refunds.cpp
 )
 list(TRANSFORM breakable_rules PREPEND ${PROJECT_SOURCE_DIR}/)
-add_executable(simulation_breakable runner/broken_variant_runner.cpp ${breakable_rules})
+add_library(resalehub_breakable_rules OBJECT ${breakable_rules})
+target_link_libraries(resalehub_breakable_rules PUBLIC resalehub_actors)
+target_compile_definitions(resalehub_breakable_rules PUBLIC RESALEHUB_BROKEN_VARIANTS)
+set_target_properties(resalehub_breakable_rules PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+target_compile_options(resalehub_breakable_rules PRIVATE -Wno-subobject-linkage)
+add_executable(simulation_breakable runner/broken_variant_runner.cpp)
 # In their library these need an object file of their own, which the linker can leave out.
-set_source_files_properties(${breakable_rules} TARGET_DIRECTORY resalehub_actors simulation_breakable
+set_source_files_properties(${breakable_rules} TARGET_DIRECTORY resalehub_actors
                             PROPERTIES UNITY_GROUP breakable)
 foreach(library IN ITEMS resalehub_storage resalehub_runtime resalehub_cluster)
   get_target_property(sources ${library} SOURCES)
@@ -139,8 +146,7 @@ foreach(library IN ITEMS resalehub_storage resalehub_runtime resalehub_cluster)
   target_sources(simulation_breakable PRIVATE ${sources})
 endforeach()
 target_link_libraries(simulation_breakable
-  PRIVATE resalehub_simulation_main resalehub_simulated_cluster)
-target_compile_definitions(simulation_breakable PRIVATE RESALEHUB_BROKEN_VARIANTS)
+  PRIVATE resalehub_simulation_main resalehub_breakable_rules resalehub_simulated_cluster)
 
 # The fault-injection kit (docs/internals/fault-injection.md) with its example, and the tests written with it.
 add_library(resalehub_kit STATIC
@@ -213,5 +219,19 @@ add_executable(simulated_cluster_test scenarios/cluster_test.cpp scenarios/failo
   scenarios/roles_test.cpp scenarios/soak_test.cpp scenarios/versions_test.cpp)
 target_link_libraries(simulated_cluster_test PRIVATE resalehub_test_main resalehub_kit)
 
+# The part of the kit that needs the gateway.
+add_library(resalehub_market_kit STATIC kit/explore.cpp kit/simulated_gateway.cpp kit/test_market.cpp)
+target_link_libraries(resalehub_market_kit PUBLIC resalehub_kit resalehub_gateway)
+target_compile_definitions(resalehub_market_kit PRIVATE RESALEHUB_DIAGRAMS="${CMAKE_BINARY_DIR}/stories")
+add_executable(stories_test
+  stories/market_faults_test.cpp
+  stories/market_matrix_test.cpp
+  stories/market_stories.cpp
+  stories/purchase_test.cpp
+)
+target_link_libraries(stories_test PRIVATE resalehub_test_main resalehub_breakable_rules resalehub_market_kit)
+target_compile_definitions(stories_test PRIVATE RESALEHUB_DOCS="${CMAKE_SOURCE_DIR}/docs")
+
 set_target_properties(resalehub_simulated_cluster simulation_breakable resalehub_kit
+                      resalehub_breakable_rules resalehub_market_kit
                       PROPERTIES IS_COLD ON)

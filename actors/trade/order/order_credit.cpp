@@ -153,6 +153,8 @@ void charge_seller(const state& before, draft& d, std::int64_t released) {
                                    .cost = change};
     if (released > 0) charge.released_credit = released;
     d.add_effect(send_to(balance::derive_id(sold.seller), charge));
+    if (has_bug(bug::postage_charged_again))
+      std::get<send>(d.made.effects.back()).is_idempotent = true;
   } else if (released > 0) {
     d.add_effect(
         draw_on_credit(sold.seller, {.purpose = credit_purpose::refund, .amount = -released}));

@@ -9,6 +9,7 @@
 #include "actors/trade/order/order_draft.hpp"
 #include "actors/trade/order/order_labels.hpp"
 #include "actors/trade/order/order_shares.hpp"
+#include "base/bug.hpp"
 
 namespace resalehub::order {
 namespace {
@@ -125,6 +126,8 @@ void mark_refunded(draft& d, const quantities& items, bool restock) {
     if (restock && items.contains(line.number))
       d.made.effects.push_back(
           send_to(line.item.listing_id, listing::restock{items.at(line.number)}));
+  if (restock && has_bug(bug::restock_repeated))
+    std::get<send>(d.made.effects.back()).is_idempotent = true;
 }
 
 /// If the buyer gets nothing because the marketplace's coupon has paid for the items, the history

@@ -1,0 +1,123 @@
+#include "tests/simulation/kit/simulated_gateway.hpp"
+
+#include <boost/asio/co_spawn.hpp>
+
+#include "actors/sandbox/sandbox_ports.hpp"
+#include "gateway/gateway.hpp"
+#include "gateway/gateway_settings.hpp"
+
+namespace resalehub::simulation {
+namespace {
+
+/// Argon2 has threads and random salts, with which no run would repeat.
+class plain_hasher final : public password_hasher {
+ public:
+  static std::unique_ptr<password_hasher> make(const password_hashing_options&) {
+    return std::make_unique<plain_hasher>();
+  }
+  task<result<std::string>> hash(std::string password) override { co_return password; }
+  task<result<std::string>> hash_new(std::string password, std::string) override {
+    co_return password;
+  }
+  task<result<bool>> matches(std::string password, std::string hash) override {
+    co_return !hash.empty() && password == hash;
+  }
+  bool is_outdated(const std::string&) const override { return false; }
+};
+
+problem crashed_node_problem() { return {code::shard_unavailable, "the node has crashed"}; }
+
+}  // namespace
+
+class simulated_gateway::parts final : entity_router, node_status {
+ public:
+  parts(simulated_cluster& cluster, const options& set, market::settings_copy& settings)
+      : cluster_(cluster),
+        gateway_(make_options(set),
+                 {.entities = *this,
+                  .clock = *cluster.at(1).clock,
+                  .entropy = entropy_,
+                  .node = *this,
+                  .settings = settings,
+                  .partitions = map_,
+                  .make_password_hasher = plain_hasher::make},
+                 secret_key{9}, {loop_.get_executor()}) {}
+
+  void respond(http_request request, std::function<void(http_response)> on_response) {
+    const bool is_admin =
+        request.path.starts_with("/admin") || request.path.starts_with("/sandbox");
+    auto& listener = is_admin ? gateway_.admin_application() : gateway_.public_application();
+    const auto kept = std::make_shared<http_request>(std::move(request));
+    boost::asio::co_spawn(
+        loop_.get_executor(), listener.respond(*kept),
+        [kept, on_response](const std::exception_ptr& thrown, http_response response) {
+          if (thrown) std::rethrow_exception(thrown);
+          on_response(std::move(response));
+        });
+    run_handlers();
+  }
+
+ private:
+  gateway_options make_options(const options& set) const {
+    auto made = gateway_options_of(set);
+    made.rates = {};
+    made.carrier = carrier_.get();
+    return made;
+  }
+  void run_handlers() {
+    loop_.restart();
+    loop_.poll();
+  }
+  machine_number choose_machine(steady_instant& deadline) {
+    const auto machine = static_cast<machine_number>(1 + entropy_.next() % cluster_.machines());
+    deadline = cluster_.steady_at(machine) + (deadline - cluster_.steady_at(1));
+    return machine;
+  }
+
+  void send(resalehub::request_envelope request) override {
+    const auto machine = choose_machine(request.deadline);
+    cluster_.send(
+        machine, request,
+        [this, ticket = request.ticket,
+         sink = std::weak_ptr{request.sink}](client_response response) {
+          sink.lock()->deliver({{ticket, std::move(response).value_or(crashed_node_problem())}});
+          run_handlers();
+        });
+    sinks_.insert(request.sink);
+  }
+  void list(scan request) override {
+    const auto machine = choose_machine(request.deadline);
+    cluster_.list(
+        machine, request,
+        [this, ticket = request.ticket, sink = std::weak_ptr{request.sink}](client_rows rows) {
+          sink.lock()->deliver_scan({ticket, std::move(rows).value_or(crashed_node_problem())});
+          run_handlers();
+        });
+    sinks_.insert(request.sink);
+  }
+
+  bool ready() const override { return true; }
+  std::string metrics_text() const override { return {}; }
+  void count_request(std::string_view, std::string_view, int, std::int64_t) override {}
+
+  simulated_cluster& cluster_;
+  seeded_entropy entropy_{random_stream{cluster_.options().seed, "gateway"}};
+  shared_partition_map map_{cluster_.options().partitions};
+  std::unique_ptr<external_port> carrier_ = make_sandbox_carrier_port(*this);
+  boost::asio::io_context loop_;
+  /// They own the waiting handlers, which must end before the loop. The cluster outlives it.
+  std::set<std::shared_ptr<void>> sinks_;
+  gateway gateway_;
+};
+
+simulated_gateway::simulated_gateway(simulated_cluster& cluster, const options& set,
+                                     market::settings_copy& settings)
+    : parts_(std::make_unique<parts>(cluster, set, settings)) {}
+
+simulated_gateway::~simulated_gateway() = default;
+
+void simulated_gateway::send(http_request request, std::function<void(http_response)> on_response) {
+  parts_->respond(std::move(request), std::move(on_response));
+}
+
+}  // namespace resalehub::simulation

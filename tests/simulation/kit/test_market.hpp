@@ -1,0 +1,105 @@
+#pragma once
+/// A `test_cluster` with the gateway in front of it, so that a test uses the market's routes as a
+/// client does (docs/internals/fault-injection.md). Every failure throws `cluster_failure`. One
+/// thread.
+
+#include <nlohmann/json.hpp>
+
+#include "actors/verify/report.hpp"
+#include "tests/simulation/kit/simulated_gateway.hpp"
+#include "tests/simulation/kit/test_cluster.hpp"
+
+namespace resalehub::simulation {
+
+struct market_options {
+  std::uint64_t seed = 1;
+  std::uint32_t partitions = 2;
+  bool has_chains = true;
+  flaky_providers flaky = flaky_providers::none;
+  /// Options of the gateway and the market, such as {"safeguards.enabled", "true"}.
+  std::vector<std::pair<std::string, std::string>> options = {};
+};
+
+struct route_response {
+  std::string request;  ///< the method and the path
+  int status = 0;       ///< 0 until the response is final
+  nlohmann::json body = {};
+  bool was_retried = false;
+
+  /// Returns the value at a JSON pointer such as "/order_ids/0", as text.
+  std::string at(const std::string& pointer) const;
+  std::string id() const { return at("/id"); }
+  const route_response& expect(const std::string& pointer, const nlohmann::json& value) const;
+};
+
+class test_market;
+
+/// Each request has an idempotency key, and is repeated while its response is temporary.
+class market_client {
+ public:
+  explicit market_client(test_market& market) : market_(market) {}
+
+  /// These must succeed. All but `get` then wait until the market is at rest.
+  route_response get(const std::string& path);
+  route_response post(const std::string& path,
+                      const nlohmann::json& body = nlohmann::json::object());
+  route_response put(const std::string& path,
+                     const nlohmann::json& body = nlohmann::json::object());
+  route_response patch(const std::string& path, const nlohmann::json& body);
+  route_response remove(const std::string& path);
+
+  /// A request in two steps, for races and refusals. `finish` accepts any final status.
+  std::shared_ptr<const route_response> start(http_method method, const std::string& path,
+                                              const nlohmann::json& body = {});
+  route_response finish(const std::shared_ptr<const route_response>& response);
+
+  std::string id;  ///< empty for a visitor or an operator
+
+ private:
+  friend class test_market;
+  route_response call(http_method method, const std::string& path, const nlohmann::json& body);
+  void use_session(const route_response& session);
+
+  test_market& market_;
+  nlohmann::json credentials_;
+  std::string token_;
+  instant signed_in_at_;
+};
+
+/// A base class, so that the settings outlive the cluster.
+struct market_setup {
+  explicit market_setup(const market_options& given);
+  options set;
+  market::settings_copy settings;
+};
+
+class test_market : private market_setup, public test_cluster {
+ public:
+  explicit test_market(const market_options& given = {});
+
+  market_client sign_up(const std::string& name);
+  /// A visitor, who is the operator on paths below /admin and /sandbox.
+  market_client visitor() { return market_client{*this}; }
+
+  /// Runs until no message waits and no timer is due within ten seconds. While a message is held or
+  /// a kind is down, it runs for a second instead.
+  void come_to_rest();
+  /// Moves all clocks on, and comes to rest.
+  void skip(milliseconds time);
+  /// Comes to rest, and returns the report of `resalehub verify`.
+  verify::verification verify();
+
+ private:
+  friend class market_client;
+  void attempt(const http_request& request, const std::shared_ptr<route_response>& response);
+  bool is_at_rest();
+
+  simulated_gateway gateway_;
+  std::uint64_t keys_ = 0;
+};
+
+inline nlohmann::json euro_cents(std::int64_t amount) {
+  return {{"amount", amount}, {"currency", "EUR"}};
+}
+
+}  // namespace resalehub::simulation

@@ -1,0 +1,287 @@
+#include "tests/simulation/stories/market_stories.hpp"
+
+namespace resalehub::simulation {
+namespace stories {
+namespace {
+
+using namespace std::chrono_literals;
+using nlohmann::json;
+using std::chrono::days;
+
+json address() {
+  return {{"name", "Recipient"},
+          {"line1", "Torstr. 1"},
+          {"postal_code", "10119"},
+          {"city", "Berlin"},
+          {"country", "DE"}};
+}
+
+void expect_status(market_client& reader, const std::string& path, const char* status) {
+  reader.get(path).expect("/status", status);
+}
+
+std::string fill_cart(small_shop& s) {
+  auto cart = s.buyer.post("/v1/carts").id();
+  s.buyer.post("/v1/carts/" + cart + "/items", {{"listing_id", s.listing}, {"quantity", 1}});
+  return cart;
+}
+
+void purchase(small_shop& s) {
+  const auto order = s.deliver(s.pay(s.check_out({{"cart_id", fill_cart(s)}})));
+  s.seller.post("/v1/refunds",
+                {{"order_id", s.buyer.get(order).id()}, {"amount", euro_cents(500)}});
+  s.buyer.post(order + "/reviews", {{"rating", 5}});
+  s.seller.post(order + "/reviews", {{"rating", 4}});
+  s.seller.get("/v1/me/seller/balance").expect("/balances/0/pending", euro_cents(3150));
+}
+
+void declined_card(small_shop& s) {
+  const auto checkout = s.check_out({{"cart_id", fill_cart(s)}});
+  s.buyer
+      .finish(s.buyer.start(http_method::post, checkout + "/complete",
+                            {{"payment_method", "pm_card_visa_chargeDeclined"}}))
+      .expect("/status", 402);
+  s.market.come_to_rest();
+  s.buyer.post(checkout + "/complete", {{"payment_method", "pm_card_authenticationRequired"}});
+  s.market.skip(1h);
+  expect_status(s.buyer, checkout, "expired");
+}
+
+void second_tab(small_shop& s) {
+  s.seller.post(
+      "/v1/me/seller/coupons",
+      {{"code", "TEN"}, {"percent_off", 10}, {"uses_max", 5}, {"uses_per_person_max", 2}});
+  const json all{{"listing_id", s.listing}, {"quantity", 2}, {"coupon_codes", {"TEN"}}};
+  s.check_out(all);
+  const auto order = s.pay(s.check_out(all));
+  s.seller.post(order + "/cancel");
+  expect_status(s.buyer, order, "cancelled");
+}
+
+void offer(small_shop& s) {
+  const auto offers = "/v1/listings/" + s.listing + "/offers";
+  s.buyer.post(offers, {{"amount", euro_cents(2800)}});
+  const auto id = s.buyer.post(offers, {{"amount", euro_cents(3000)}}).id();
+  s.seller.post("/v1/offers/" + id + "/accept");
+  s.buyer.remove(s.check_out({{"offer_id", id}}));
+  expect_status(s.buyer, s.pay(s.check_out({{"offer_id", id}})), "paid");
+}
+
+void bundle(small_shop& s) {
+  const auto id = s.buyer
+                      .post("/v1/offers", {{"listing_ids", json::array({s.listing, s.sell()})},
+                                           {"amount", euro_cents(6000)}})
+                      .id();
+  s.seller.post("/v1/offers/" + id + "/counter", {{"amount", euro_cents(7000)}});
+  s.buyer.post("/v1/offers/" + id + "/accept");
+  s.buyer.get(s.pay(s.check_out({{"offer_id", id}}))).expect("/total", euro_cents(7000));
+}
+
+void cancellation(small_shop& s) {
+  s.buyer.post(s.buy() + "/cancel");
+  const auto forgotten = s.buy();
+  s.market.skip(days{8});
+  expect_status(s.buyer, forgotten, "cancelled");
+}
+
+void return_parcel(small_shop& s) {
+  const auto order = s.deliver(s.buy());
+  s.buyer.post(order + "/request-return", {{"reason", "Too small."}});
+  s.seller.post(order + "/approve-return", {{"address", address()}});
+  s.buyer.post(order + "/ship-return", {{"carrier", "DHL"}});
+  s.seller.post(order + "/receive-return", {{"restock", true}});
+  s.seller.get("/v1/me/seller/balance").expect("/balances/0/pending", euro_cents(0));
+}
+
+std::string open_dispute(small_shop& s, const std::string& order) {
+  return "/disputes/" + s.buyer.post(s.deliver(order) + "/disputes", {{"reason", "damaged"}}).id();
+}
+
+void dispute(small_shop& s) {
+  for (const auto* outcome : {"refund_full", "return_then_refund", "replacement"}) {
+    s.listing = s.sell();
+    const auto path = "/v1" + open_dispute(s, s.buy());
+    s.seller.post(path + "/propose", {{"outcome", outcome}});
+    s.buyer.post(path + "/accept-proposal", {{"number", 1}});
+    s.buyer.get(path).expect("/resolution/outcome", outcome);
+  }
+}
+
+void approval(small_shop& s) {
+  auto first = s.hire("first", "administrator");
+  auto second = s.hire("second", "administrator");
+  const auto order = s.buy();
+  const auto id = first
+                      .post("/v1/admin/approvals", {{"operation", "cancel_order"},
+                                                    {"subject_id", s.buyer.get(order).id()},
+                                                    {"reason", "The seller is ill."}})
+                      .id();
+  second.post("/v1/admin/approvals/" + id + "/approve");
+  expect_status(s.buyer, order, "cancelled");
+}
+
+void chargeback(small_shop& s) {
+  const auto order = s.buy();
+  const auto dispute = open_dispute(s, order);
+  const auto charge = "/sandbox/payments/" + s.admin.get("/sandbox/payments").at("/data/0/id");
+  s.admin.post(charge + "/refunds", {{"amount", euro_cents(500)}});
+  s.admin.post(charge + "/chargeback", {{"status", "needs_response"}});
+  s.admin.post(charge + "/chargeback", {{"status", "lost"}});
+  s.seller.get("/v1/me/seller/balance").expect("/balances/0/frozen", euro_cents(0));
+}
+
+void label(small_shop& s) {
+  const auto parcel = s.sell({{"delivery", {{"size", "small"}, {"from", "DE"}}}});
+  const auto order =
+      s.pay(s.check_out({{"listing_id", parcel},
+                         {"quantity", 1},
+                         {"address", address()},
+                         {"shipments", {{{"seller_id", s.seller.id}, {"method", "standard"}}}}}));
+  s.seller.post(order + "/label", address());
+  s.seller.post(order + "/cancel-label");
+  s.seller.post(order + "/label", address());
+  s.admin.post(
+      "/sandbox/shipments/" + s.seller.get(order).at("/labels/outbound/shipment_id") + "/scans",
+      {{"kind", "accepted"}});
+  s.buyer.post(order + "/confirm-receipt");
+  expect_status(s.buyer, order, "received");
+  s.seller.post("/v1/refunds", {{"order_id", s.buyer.get(order).id()}});
+}
+
+void earn_and_pay_out(small_shop& s, const char* bank) {
+  s.seller.post("/v1/me/seller/payout-account");
+  s.seller.put("/v1/sandbox/bank", {{"behaviour", bank}});
+  s.buyer.post(s.deliver(s.buy()) + "/waive-return");
+  s.market.skip(days{20});
+  s.admin.post("/admin/payouts/run");
+}
+
+void payout(small_shop& s) {
+  earn_and_pay_out(s, "pays");
+  s.seller.get("/v1/me/seller/payouts")
+      .expect("/data/0/status", "paid")
+      .expect("/data/0/amount", euro_cents(3600));
+}
+
+void failed_payout(small_shop& s) {
+  earn_and_pay_out(s, "fails");
+  s.seller.get("/v1/me/seller/balance").expect("/balances/0/available", euro_cents(3600));
+}
+
+void chat(small_shop& s) {
+  const auto room = "/v1/rooms/" + s.buyer.post("/v1/rooms", {{"listing_id", s.listing}}).id();
+  s.buyer.post(room + "/messages", {{"client_msg_id", "one"}, {"text", "Is it warm?"}});
+  s.seller.post(room + "/messages", {{"client_msg_id", "two"}, {"text", "Yes."}});
+  s.seller.post("/v1/me/blocks", {{"user_id", s.buyer.id}});
+  s.buyer.get(room).expect("/last_seq", 2);
+}
+
+void wish(small_shop& s) {
+  s.buyer.put("/v1/me/wishlist/" + s.listing, {{"alert", json::object()}});
+  s.seller.patch("/v1/listings/" + s.listing, {{"price", euro_cents(3000)}});
+  s.buyer.remove("/v1/me/wishlist/" + s.listing);
+  s.buyer.get("/v1/me/wishlist").expect("/data", json::array());
+}
+
+void moderation(small_shop& s) {
+  auto moderator = s.hire("moderator", "moderator");
+  moderator.post("/v1/admin/rules", {{"name", "All"},
+                                     {"type", "everything"},
+                                     {"applies_to", {"listing", "question", "message", "profile"}},
+                                     {"action", "hold"}});
+  s.market.skip(10s);
+  s.sell();
+  s.buyer.post("/v1/listings/" + s.listing + "/questions", {{"text", "Is it real?"}});
+  const auto room = s.buyer.post("/v1/rooms", {{"listing_id", s.listing}}).id();
+  s.buyer.post("/v1/rooms/" + room + "/messages", {{"client_msg_id", "one"}, {"text", "Hello."}});
+  s.buyer.patch("/v1/me", {{"display_name", "Other"}});
+  const auto cases = moderator.get("/v1/admin/cases");
+  for (const auto* n : {"/data/0/id", "/data/1/id", "/data/2/id", "/data/3/id"}) {
+    moderator.post("/v1/admin/cases/" + cases.at(n) + "/claim");
+    moderator.post("/v1/admin/cases/" + cases.at(n) + "/decide",
+                   {{"decision", "reject"}, {"policy_ref", "spam"}, {"note", "Advertising."}});
+  }
+  moderator.get("/v1/admin/cases").expect("/data", json::array());
+}
+
+void ban(small_shop& s) {
+  auto moderator = s.hire("moderator", "moderator");
+  s.seller.post("/v1/carts");
+  s.buyer.post("/v1/listings/" + s.listing + "/offers", {{"amount", euro_cents(3000)}});
+  const auto order = s.buy();
+  moderator.post("/v1/admin/users/" + s.seller.id + "/ban", {{"reason", "fraud"}});
+  expect_status(s.buyer, order, "cancelled");
+}
+
+void deletion(small_shop& s) {
+  s.seller.remove("/v1/me");
+  s.market.skip(days{31});
+  s.market.skip(1h);
+  s.buyer.finish(s.buyer.start(http_method::get, "/v1/listings/" + s.listing))
+      .expect("/status", 404);
+}
+
+}  // namespace
+}  // namespace stories
+
+const std::vector<market_story>& market_stories() {
+  static const std::vector<market_story> all{
+      {"chat", stories::chat},
+      {"wish", stories::wish},
+      {"purchase", stories::purchase},
+      {"declined_card", stories::declined_card},
+      {"second_tab", stories::second_tab},
+      {"offer", stories::offer},
+      {"bundle", stories::bundle},
+      {"cancellation", stories::cancellation},
+      {"return", stories::return_parcel},
+      {"chargeback", stories::chargeback},
+      {"dispute", stories::dispute},
+      {"approval", stories::approval},
+      {"label", stories::label, {.options = {{"safeguards.enabled", "true"}}}},
+      {"payout", stories::payout, {.options = {{"payouts.first_sales_hold_ms", "86400000"}}}},
+      {"failed_payout", stories::failed_payout},
+      {"moderation", stories::moderation},
+      {"ban", stories::ban},
+      {"deletion", stories::deletion},
+  };
+  return all;
+}
+
+small_shop::small_shop(test_market& of) : market(of) {
+  seller.post("/v1/me/seller");
+  listing = sell();
+}
+
+std::string small_shop::sell(const nlohmann::json& other) {
+  nlohmann::json body{{"title", "Wool coat"}, {"description", "Warm."},    {"category", "clothes"},
+                      {"condition", "good"},  {"price", euro_cents(4000)}, {"quantity", 2},
+                      {"allow_offers", true}};
+  body.update(other);
+  auto id = seller.post("/v1/listings", body).id();
+  seller.post("/v1/listings/" + id + "/publish");
+  return id;
+}
+
+std::string small_shop::check_out(const nlohmann::json& body) {
+  return "/v1/checkouts/" + buyer.post("/v1/checkouts", body).id();
+}
+
+std::string small_shop::pay(const std::string& checkout) {
+  buyer.post(checkout + "/complete", {{"payment_method", "pm_card_visa"}});
+  return "/v1/orders/" + buyer.get(checkout).at("/order_ids/0");
+}
+
+std::string small_shop::deliver(const std::string& order) {
+  seller.post(order + "/ship", {{"carrier", "DHL"}});
+  buyer.post(order + "/confirm-receipt");
+  return order;
+}
+
+market_client small_shop::hire(const std::string& name, const std::string& role) {
+  auto person = market.sign_up(name);
+  admin.put("/admin/users/" + person.id + "/roles", {{"roles", {role}}});
+  return person;
+}
+
+}  // namespace resalehub::simulation
