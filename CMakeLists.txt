@@ -137,6 +137,7 @@ link_first("base;runtime;entity;ports;storage;routing;server;cluster;search" res
 # -- tests and benchmarks -----------------------------------------------------------------------------
 add_subdirectory(tests)
 add_subdirectory(bench)
+add_subdirectory(examples/counters)
 link_first("base;storage" storage_test)
 link_first("base;entity;actors" actors_test)
 link_first("base;runtime;entity;storage;placement" placement_test)

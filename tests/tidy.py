@@ -32,7 +32,7 @@ FOLDERS = [
 # Their subfolders have no order among themselves.
 ONE_COMPONENT = (r"(base|storage|actors/(?:runtime|accounts|catalog|trade)|cluster/node"
                  r"|gateway/providers|app)/")
-OUTSIDE = r"tests/|bench/"  # may include anything
+OUTSIDE = r"tests/|bench/|examples/"  # may include anything
 SENDERS = r"actors/(?!entity/|runtime/).*\.cpp"  # may include the protocol of any entity
 RULES_OF_ENTITIES = r"actors/(?!runtime/)|cluster/placement/"
 
@@ -64,7 +64,8 @@ OLD_KIT_PATHS = {"base/entity.hpp", "base/entity_kind.hpp", "base/typed_entity.h
 def read_tree(root):
     """All sources of the project, by path."""
     files = [root / "CMakeLists.txt", *root.glob("cmake/*.cmake"), *root.glob("*.[hc]pp")]
-    for folder in sorted({name.split("/")[0] for name in FOLDERS} | {"rust", "tests", "bench"}):
+    for folder in sorted({name.split("/")[0] for name in FOLDERS}
+                         | {"rust", "tests", "bench", "examples"}):
         for pattern in ("*.hpp", "*.h", "*.cpp", "*.inc", "*.rs", "*.py", "CMakeLists.txt"):
             files += (root / folder).rglob(pattern)
     files += (file for file in (root / "web/src").rglob("*") if file.suffix in (".ts", ".tsx"))

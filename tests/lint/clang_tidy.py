@@ -18,7 +18,7 @@ import sys
 import units
 from units import ROOT
 
-FOLDERS = ["base", "config", "storage", "actors", "search", "cluster", "gateway", "app"]
+FOLDERS = ["base", "config", "storage", "actors", "search", "cluster", "gateway", "app", "examples"]
 PRODUCT = rf"{re.escape(str(ROOT))}/(build/)?({'|'.join(FOLDERS)})/(?!.*cmake_pch)"
 
 
