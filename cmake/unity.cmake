@@ -3,8 +3,8 @@
 # instantiates once per folder. So two sources in a unit must not use the same file-local name.
 
 # These folders are one unit together with their subfolders.
-set(whole_folders
-  "base|storage|cluster/node|actors/(runtime|accounts|catalog|trade)|app|tests/simulation/workloads")
+string(CONCAT whole_folders "base|storage|cluster/node|"
+  "actors/(runtime|accounts|catalog|trade)|app|tests/simulation/workloads")
 # These folders are too small for units of their own, and share one in each target.
 string(CONCAT small_folders "actors(/market|/ports|/promotion|/sandbox|/shipping)?|"
   "gateway(/messages|/api/(market|promotion|shared))?")

@@ -12,9 +12,11 @@
 #include <sys/types.h>
 #include <unistd.h>
 
+#define HANG INT64_MIN
+
 /* Shared by the test and the node, in the file that KILL_AFTER_SYNC_FILE names. */
 struct countdown {
-  _Atomic int64_t left;  /* syncs until the kill; 0 or less: never */
+  _Atomic int64_t left;  /* syncs until the kill; 0: never; HANG: syncs hang */
   _Atomic int64_t seen;  /* syncs since the test set this to 0 */
 };
 
@@ -31,6 +33,7 @@ __attribute__((constructor)) static void open_countdown(void) {
 
 static int count_sync(int outcome) {
   if (outcome != 0 || !shared) return outcome;
+  while (atomic_load(&shared->left) == HANG) usleep(10000);
   atomic_fetch_add(&shared->seen, 1);
   if (atomic_load(&shared->left) > 0 && atomic_fetch_sub(&shared->left, 1) == 1)
     kill(getpid(), SIGKILL);

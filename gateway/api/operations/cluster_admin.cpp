@@ -318,13 +318,16 @@ handler_result list_replicas(request_context& context) {
   std::vector<replica_summary> replicas;
   for (std::uint32_t p = 0; p < responses.size(); ++p) {
     CO_TRY(group, unpack_answer<group_progress>(std::move(responses[p])));
+    // While the leader cannot commit, every replica has all committed entries.
+    auto longest = group.committed;
+    for (const auto& log : group.logs) longest = std::max(longest, log.index);
     for (const auto& log : group.logs)
       if (view->names.contains(log.node))
         replicas.push_back({.partition = p,
                             .node = view->names.at(log.node),
                             .is_leader = log.node == group.leader,
                             .index = log.index,
-                            .behind = group.committed - std::min(group.committed, log.index)});
+                            .behind = longest - log.index});
   }
   co_return json_response(200, replicas);
 }

@@ -36,7 +36,7 @@ struct replica_summary {
   std::string node;
   bool is_leader;
   std::uint64_t index;   ///< of the last log entry that the leader knows the replica to have
-  std::uint64_t behind;  ///< committed entries after that one
+  std::uint64_t behind;  ///< entries after that one in the leader's log
 };
 RESALEHUB_DESCRIBE(replica_summary, partition, node, is_leader, index, behind)
 

@@ -5,6 +5,7 @@ import re
 
 from conftest import ROOT
 from harness.cluster import Cluster
+from harness.node import Node
 from harness.story import Market
 from harness.waiting import wait_until
 from operations.test_admin import TOKEN, ProtectedNode
@@ -102,6 +103,7 @@ def test_operator_follows_an_order_and_refunds_it_in_the_sandbox(browse, market)
     page.get_by_label("Id of an entity").fill(order)
     button(page, "Inspect").click()
     expect(region(page, "State")).to_contain_text("DHL")
+    expect(region(page, "Fault")).to_have_count(0)
     link(page, "order: placed").click()
     expect(region(page, "State")).to_contain_text(re.compile("after event.*Blue bicycle", re.S))
     expect(region(page, "State")).not_to_contain_text("DHL")
@@ -113,3 +115,12 @@ def test_operator_follows_an_order_and_refunds_it_in_the_sandbox(browse, market)
     link(page, "Sandbox").click()
     button(page, "Refund at the provider").click()
     wait_until(lambda: market.captures(checkout)[0]["returned"] > 0, "the provider has refunded")
+
+
+def test_operator_kills_an_actor_and_sees_it_recover(browse):
+    with Node({"admin.faults": True}) as node:
+        listing, page = Market(node.http).seller().sell(), browse()
+        page.goto(f"http://{node.admin}/console#entities/{listing['id']}")
+        button(page, "Kill the actor").click()
+        expect(region(page, "Fault")).to_contain_text("A new actor answered at version 2")
+        check_and_record(page, "console_fault")

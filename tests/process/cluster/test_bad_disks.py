@@ -7,9 +7,12 @@ import pytest
 from harness import books
 from harness.backups import SECRET, Backups
 from harness.client import Client
-from harness.operating import (ctl, links_address, metric, run_with_options, start_three,
-                               wait_for_log, wait_until_level, wait_until_replicated)
-from harness.story import RetryingMarket
+from harness.cluster import fetch
+from harness.operating import (ctl, links_address, member_options, metric, not_ready_reason,
+                               run_with_options, start_three, wait_for_log, wait_until_level,
+                               wait_until_replicated)
+from harness.shims import KillAfterSync
+from harness.story import PASSWORD, RetryingMarket
 from harness.waiting import wait_until
 
 ONE_PARTITION = {"cluster.partitions": 1}
@@ -160,3 +163,26 @@ def test_a_damaged_single_node_names_the_backup(start_node, tmp_path):
     node.data.rename(node.directory / "damaged")
     assert run_with_options(node, "backup", "restore")[0] == 0
     assert has_orders(node.start())
+
+
+def test_a_leader_that_cannot_commit_is_not_ready_and_names_the_replicas_that_lag(start_node):
+    with KillAfterSync() as first, KillAfterSync() as second, KillAfterSync() as third:
+        disks, nodes = {"n1": first, "n2": second, "n3": third}, {}
+        for number, (name, disk) in enumerate(disks.items(), 1):
+            options = member_options(number, nodes.get("n1")) | ONE_PARTITION
+            nodes[name] = start_node(options, environment=disk.environment)
+        wait_until_replicated(list(nodes.values()))
+        name = fetch(nodes["n1"].admin, "/admin/partitions")[1][0]["leader"]
+        leader, followers = nodes[name], set(nodes) - {name}
+        try:
+            for one in followers:
+                disks[one].hang()
+            Client(leader.http).post_with_key("/v1/auth/signup", {
+                "email": "a@example.org", "password": PASSWORD, "display_name": "A"}).expect(504)
+            wait_until(lambda: "no majority stores" in not_ready_reason(leader), "it says so", 30)
+            replicas = fetch(leader.admin, "/admin/replicas")[1]
+            assert {one["node"] for one in replicas if one["behind"]} == followers
+        finally:
+            for disk in disks.values():
+                disk.disarm()
+        wait_until(lambda: not not_ready_reason(leader), "the leader is ready again", 30)

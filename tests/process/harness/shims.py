@@ -66,6 +66,10 @@ class KillAfterSync(Shim):
         self.set_word(0, 1)
         self.set_word(syncs, 0)
 
+    def hang(self):
+        """Lets no sync return until disarm()."""
+        self.set_word(-2**63, 0)
+
     def disarm(self):
         """Returns the number of syncs since arm()."""
         self.set_word(0, 0)

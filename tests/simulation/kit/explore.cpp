@@ -158,8 +158,9 @@ class explorer {
     found_.failure =
         how_.name + " fails with seed " + std::to_string(how_.market.seed) +
         (cells.empty() ? " and without any fault" : " and .replay = " + describe_cells(cells)) +
-        "\n" + outcome.failure + draw_text(messages) + (picture ? "diagram: " : "cannot write ") +
-        file.string();
+        "\n" + outcome.failure;
+    found_.diagram =
+        draw_text(messages) + (picture ? "diagram: " : "cannot write ") + file.string();
     return found_;
   }
 
@@ -194,7 +195,7 @@ std::ostream& operator<<(std::ostream& out, const exploration& found) {
 
 exploration explore(const story& tell, const explore_options& how) {
   auto found = explorer{tell, how}.explore();
-  if (how.prints) std::cout << found << std::endl;
+  if (how.prints) std::cout << found << found.diagram << std::endl;
   return found;
 }
 

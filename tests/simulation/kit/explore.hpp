@@ -35,7 +35,8 @@ struct exploration {
   std::vector<explored_cell> hit;
   std::vector<explored_cell> not_hit;
   std::vector<explored_cell> failing_faults;  ///< none of them can be left out
-  std::string failure;                        ///< the cause, the seed, the faults and the diagram
+  std::string failure;                        ///< the seed, the faults and the cause
+  std::string diagram;                        ///< as text, with the path of its picture
 
   explicit operator bool() const { return failure.empty(); }
   friend std::ostream& operator<<(std::ostream& out, const exploration& found);

@@ -1,5 +1,6 @@
 #include "tests/simulation/kit/test_market.hpp"
 
+#include "actors/ports/webhook.hpp"
 #include "config/load.hpp"
 #include "gateway/gateway_settings.hpp"
 #include "tests/support/market_facts.hpp"
@@ -62,7 +63,9 @@ route_response market_client::remove(const std::string& path) {
 route_response market_client::call(http_method method, const std::string& path, const json& body) {
   auto response = finish(start(method, path, body));
   // A route that ignores the key refuses a step which an earlier attempt has made already.
-  const bool may_be_done = response.was_retried && response.status == 409;
+  const bool may_be_done =
+      response.was_retried &&
+      (response.status == 409 || (response.status == 404 && method == http_method::del));
   if (response.status >= 300 && !may_be_done)
     throw cluster_failure(response.request + " is refused: " + response.body.dump());
   if (method != http_method::get) market_.come_to_rest();
@@ -120,7 +123,13 @@ test_market::test_market(const market_options& given)
                     .has_chains = given.has_chains,
                     .flaky = given.flaky,
                     .settings = &settings}),
-      gateway_(cluster(), set, settings) {}
+      gateway_(cluster(), set, settings) {
+  cluster().webhook_receiver().respond = [](const std::string&, const std::string&) {
+    webhook::outcome accepted{};
+    accepted.attempt.response_status = 200;
+    return packed(accepted);
+  };
+}
 
 void test_market::attempt(const http_request& request,
                           const std::shared_ptr<route_response>& response) {

@@ -55,6 +55,7 @@ TEST_CASE("a held timer fires at its release") {
   test_market market;
   small_shop shop{market};
   const auto checkout = shop.check_out({{"listing_id", shop.listing}, {"quantity", 1}});
+  shop.buyer.post(checkout + "/reserve");
   const auto timer = market.hold(message<checkout::expire_reservation>());
   market.skip(1h);
   CHECK(count_decided(market, "checkout.expire_reservation") == 0);

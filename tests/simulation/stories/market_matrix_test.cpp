@@ -62,6 +62,7 @@ TEST_CASE("the market's stories survive faults on every type of message") {
                                      .pairs = depth == "all" ? 50 : 2,
                                      .selects = selects,
                                      .prints = !only.empty()});
+    if (!found && only.empty()) std::cout << found << found.diagram << '\n';
     CHECK(found);
     for (const auto& cell : found.hit) missed.erase(cell.message);
     hit += found.hit.size();
@@ -95,8 +96,9 @@ TEST_CASE("explore finds planted bugs that show only under a fault") {
   enabled_bug = bug::none;
   CAPTURE(how.name, found);
   REQUIRE(found.failing_faults.size() == 1);
-  CHECK_THAT(found.failure, Catch::Contains("seed 1") && Catch::Contains("FAULT"));
-  CHECK(again.failure == found.failure);
+  CHECK_THAT(found.failure, Catch::Contains("seed 1"));
+  CHECK_THAT(found.diagram, Catch::Contains("FAULT"));
+  CHECK(again.diagram == found.diagram);
   CHECK(explore(one, how));
 }
 

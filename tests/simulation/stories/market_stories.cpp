@@ -32,19 +32,36 @@ void purchase(small_shop& s) {
                 {{"order_id", s.buyer.get(order).id()}, {"amount", euro_cents(500)}});
   s.buyer.post(order + "/reviews", {{"rating", 5}});
   s.seller.post(order + "/reviews", {{"rating", 4}});
-  s.seller.get("/v1/me/seller/balance").expect("/balances/0/pending", euro_cents(3150));
+  s.seller.get("/v1/me/seller/balance").expect("/balances/0/available", euro_cents(3150));
+}
+
+void fail_to_pay(small_shop& s, const std::string& checkout, const char* card) {
+  const auto request =
+      s.buyer.start(http_method::post, checkout + "/complete", {{"payment_method", card}});
+  s.buyer.finish(request).expect("/status", 402);
+  s.market.come_to_rest();
 }
 
 void declined_card(small_shop& s) {
   const auto checkout = s.check_out({{"cart_id", fill_cart(s)}});
-  s.buyer
-      .finish(s.buyer.start(http_method::post, checkout + "/complete",
-                            {{"payment_method", "pm_card_visa_chargeDeclined"}}))
-      .expect("/status", 402);
-  s.market.come_to_rest();
-  s.buyer.post(checkout + "/complete", {{"payment_method", "pm_card_authenticationRequired"}});
+  fail_to_pay(s, checkout, "pm_card_visa_chargeDeclined");
+  fail_to_pay(s, checkout, "pm_card_authenticationRequired");
   s.market.skip(1h);
   expect_status(s.buyer, checkout, "expired");
+}
+
+void second_step(small_shop& s) {
+  const auto checkout = s.check_out({{"cart_id", fill_cart(s)}});
+  fail_to_pay(s, checkout, "pm_card_authenticationRequired");
+  s.buyer.post("/v1/payments/" + s.buyer.get(checkout).at("/payment_id") + "/confirm");
+  expect_status(s.buyer, checkout, "completed");
+}
+
+void guest_cart(small_shop& s) {
+  const auto cart = "/v1/carts/" + fill_cart(s);
+  s.buyer.post(cart + "/merge",
+               {{"guest_token", s.admin.post("/v1/auth/guest").at("/access_token")}});
+  s.buyer.get(cart).expect("/lines/0/quantity", 1);
 }
 
 void second_tab(small_shop& s) {
@@ -52,7 +69,7 @@ void second_tab(small_shop& s) {
       "/v1/me/seller/coupons",
       {{"code", "TEN"}, {"percent_off", 10}, {"uses_max", 5}, {"uses_per_person_max", 2}});
   const json all{{"listing_id", s.listing}, {"quantity", 2}, {"coupon_codes", {"TEN"}}};
-  s.check_out(all);
+  s.buyer.post(s.check_out(all) + "/reserve");
   const auto order = s.pay(s.check_out(all));
   s.seller.post(order + "/cancel");
   expect_status(s.buyer, order, "cancelled");
@@ -63,7 +80,9 @@ void offer(small_shop& s) {
   s.buyer.post(offers, {{"amount", euro_cents(2800)}});
   const auto id = s.buyer.post(offers, {{"amount", euro_cents(3000)}}).id();
   s.seller.post("/v1/offers/" + id + "/accept");
-  s.buyer.remove(s.check_out({{"offer_id", id}}));
+  const auto abandoned = s.check_out({{"offer_id", id}});
+  s.buyer.post(abandoned + "/reserve");
+  s.buyer.remove(abandoned);
   expect_status(s.buyer, s.pay(s.check_out({{"offer_id", id}})), "paid");
 }
 
@@ -74,13 +93,14 @@ void bundle(small_shop& s) {
                       .id();
   s.seller.post("/v1/offers/" + id + "/counter", {{"amount", euro_cents(7000)}});
   s.buyer.post("/v1/offers/" + id + "/accept");
-  s.buyer.get(s.pay(s.check_out({{"offer_id", id}}))).expect("/total", euro_cents(7000));
+  s.pay(s.check_out({{"offer_id", id}}));
+  s.seller.get("/v1/me/seller/balance").expect("/balances/0/pending", euro_cents(6300));
 }
 
 void cancellation(small_shop& s) {
   s.buyer.post(s.buy() + "/cancel");
   const auto forgotten = s.buy();
-  s.market.skip(days{8});
+  s.market.skip(days{15});
   expect_status(s.buyer, forgotten, "cancelled");
 }
 
@@ -94,37 +114,52 @@ void return_parcel(small_shop& s) {
 }
 
 std::string open_dispute(small_shop& s, const std::string& order) {
-  return "/disputes/" + s.buyer.post(s.deliver(order) + "/disputes", {{"reason", "damaged"}}).id();
+  s.seller.post(order + "/ship", {{"carrier", "DHL"}});
+  return "/v1/disputes/" + s.buyer.post(order + "/disputes", {{"reason", "damaged"}}).id();
 }
 
 void dispute(small_shop& s) {
   for (const auto* outcome : {"refund_full", "return_then_refund", "replacement"}) {
     s.listing = s.sell();
-    const auto path = "/v1" + open_dispute(s, s.buy());
+    const auto path = open_dispute(s, s.buy());
     s.seller.post(path + "/propose", {{"outcome", outcome}});
     s.buyer.post(path + "/accept-proposal", {{"number", 1}});
     s.buyer.get(path).expect("/resolution/outcome", outcome);
   }
 }
 
+/// Two administrators, who carry out operations together.
+struct four_eyes {
+  void approve(const char* operation, const std::string& subject, json more = json::object()) {
+    more.update({{"operation", operation},
+                 {"subject_id", subject.substr(subject.rfind('/') + 1)},
+                 {"reason", "Checked."}});
+    second.post("/v1/admin/approvals/" + first.post("/v1/admin/approvals", more).id() + "/approve");
+  }
+
+  small_shop& shop;
+  market_client first = shop.hire("first", "administrator");
+  market_client second = shop.hire("second", "administrator");
+};
+
 void approval(small_shop& s) {
-  auto first = s.hire("first", "administrator");
-  auto second = s.hire("second", "administrator");
-  const auto order = s.buy();
-  const auto id = first
-                      .post("/v1/admin/approvals", {{"operation", "cancel_order"},
-                                                    {"subject_id", s.buyer.get(order).id()},
-                                                    {"reason", "The seller is ill."}})
-                      .id();
-  second.post("/v1/admin/approvals/" + id + "/approve");
-  expect_status(s.buyer, order, "cancelled");
+  four_eyes staff{s};
+  staff.approve("cancel_order", s.buy());
+  const auto parcel = s.buy();
+  s.seller.post(parcel + "/ship", {{"carrier", "DHL"}});
+  staff.approve("mark_delivered", parcel);
+  staff.approve("refund_order", parcel);
+  const auto quarrel = open_dispute(s, s.buy());
+  s.buyer.post(quarrel + "/escalate");
+  staff.approve("resolve_dispute", quarrel, {{"outcome", "release"}, {"final", true}});
+  s.buyer.get(quarrel).expect("/resolution/outcome", "release");
 }
 
 void chargeback(small_shop& s) {
   const auto order = s.buy();
-  const auto dispute = open_dispute(s, order);
+  open_dispute(s, order);
   const auto charge = "/sandbox/payments/" + s.admin.get("/sandbox/payments").at("/data/0/id");
-  s.admin.post(charge + "/refunds", {{"amount", euro_cents(500)}});
+  s.admin.post(charge + "/refunds", {{"amount", 500}});
   s.admin.post(charge + "/chargeback", {{"status", "needs_response"}});
   s.admin.post(charge + "/chargeback", {{"status", "lost"}});
   s.seller.get("/v1/me/seller/balance").expect("/balances/0/frozen", euro_cents(0));
@@ -132,14 +167,17 @@ void chargeback(small_shop& s) {
 
 void label(small_shop& s) {
   const auto parcel = s.sell({{"delivery", {{"size", "small"}, {"from", "DE"}}}});
-  const auto order =
-      s.pay(s.check_out({{"listing_id", parcel},
-                         {"quantity", 1},
-                         {"address", address()},
-                         {"shipments", {{{"seller_id", s.seller.id}, {"method", "standard"}}}}}));
-  s.seller.post(order + "/label", address());
-  s.seller.post(order + "/cancel-label");
-  s.seller.post(order + "/label", address());
+  const auto buy_with_label = [&] {
+    auto order =
+        s.pay(s.check_out({{"listing_id", parcel},
+                           {"quantity", 1},
+                           {"address", address()},
+                           {"shipments", {{{"seller_id", s.seller.id}, {"method", "standard"}}}}}));
+    s.seller.post(order + "/label", address());
+    return order;
+  };
+  s.seller.post(buy_with_label() + "/cancel");
+  const auto order = buy_with_label();
   s.admin.post(
       "/sandbox/shipments/" + s.seller.get(order).at("/labels/outbound/shipment_id") + "/scans",
       {{"kind", "accepted"}});
@@ -148,12 +186,14 @@ void label(small_shop& s) {
   s.seller.post("/v1/refunds", {{"order_id", s.buyer.get(order).id()}});
 }
 
-void earn_and_pay_out(small_shop& s, const char* bank) {
+std::string earn_and_pay_out(small_shop& s, const char* bank) {
   s.seller.post("/v1/me/seller/payout-account");
   s.seller.put("/v1/sandbox/bank", {{"behaviour", bank}});
-  s.buyer.post(s.deliver(s.buy()) + "/waive-return");
+  auto order = s.deliver(s.buy());
+  s.buyer.post(order + "/waive-return");
   s.market.skip(days{20});
   s.admin.post("/admin/payouts/run");
+  return order;
 }
 
 void payout(small_shop& s) {
@@ -165,12 +205,77 @@ void payout(small_shop& s) {
 
 void failed_payout(small_shop& s) {
   earn_and_pay_out(s, "fails");
+  four_eyes staff{s};
+  const auto id = s.seller.get("/v1/me/seller/payouts").at("/data/0/id");
+  staff.approve("retry_payout", id);
+  staff.approve("cancel_payout", id);
   s.seller.get("/v1/me/seller/balance").expect("/balances/0/available", euro_cents(3600));
+}
+
+void debt(small_shop& s) {
+  const auto order = earn_and_pay_out(s, "fails");
+  four_eyes staff{s};
+  staff.approve("mark_payout_paid", s.seller.get("/v1/me/seller/payouts").at("/data/0/id"));
+  staff.approve("refund_order", order);
+  staff.approve("write_off_debt", s.seller.id, {{"amount", euro_cents(3600)}});
+  s.seller.get("/v1/me/seller/balance").expect("/balances/0/available", euro_cents(0));
+}
+
+void set_duties(small_shop& s, const json& duties) {
+  auto settings = s.admin.get("/admin/market").body;
+  settings["duties"] = duties;
+  s.admin.put("/admin/market", settings);
+}
+
+void invoice(small_shop& s) {
+  s.buyer.post(s.deliver(s.buy()) + "/waive-return");
+  set_duties(s,
+             {{"invoices", {{"on", true}, {"issuer_name", "Market"}, {"issuer_address", "Berlin"}}},
+              {"seller_report", {{"on", true}}}});
+  s.market.skip(days{35});
+  s.seller.get("/v1/me/invoices").expect("/data/0/kind", "invoice");
+}
+
+void webhook(small_shop& s) {
+  const auto endpoint = "/v1/webhook-endpoints/" +
+                        s.seller
+                            .post("/v1/webhook-endpoints", {{"url", "https://example.org/hook"},
+                                                            {"types", {"listing.published"}}})
+                            .id();
+  s.sell();
+  s.market.skip(1s);
+  s.seller.get(endpoint + "/deliveries").expect("/data/0/status", "succeeded");
+  s.seller.remove(endpoint);
+}
+
+void notice(small_shop& s) {
+  set_duties(s, {{"notices", {{"on", true}}}});
+  auto moderator = s.hire("moderator", "moderator");
+  s.admin.post("/v1/notices", {{"target_id", s.listing},
+                               {"reason", "fraud"},
+                               {"explanation", "This bicycle was stolen from my yard."},
+                               {"name", "Owner"},
+                               {"email", "owner@example.org"},
+                               {"good_faith", true}});
+  const auto path = "/v1/admin/cases/" + moderator.get("/v1/admin/cases").at("/data/0/id");
+  moderator.post(path + "/claim");
+  moderator.post(path + "/decide", {{"decision", "remove"},
+                                    {"policy_ref", "fraud"},
+                                    {"note", "It is stolen."},
+                                    {"ground", "terms"},
+                                    {"reference", "Section 4"}});
+  const auto restriction = "/v1/restrictions/" + s.seller.get("/v1/restrictions").at("/data/0/id");
+  s.seller.post(restriction + "/appeal", {{"text", "I have the receipt."}});
+  expect_status(s.seller, restriction, "appealed");
+  auto second = s.hire("second", "moderator");
+  second.post(path + "/claim");
+  second.post(path + "/decide", {{"decision", "approve"}, {"note", "The receipt is valid."}});
+  expect_status(s.seller, restriction, "reversed");
 }
 
 void chat(small_shop& s) {
   const auto room = "/v1/rooms/" + s.buyer.post("/v1/rooms", {{"listing_id", s.listing}}).id();
-  s.buyer.post(room + "/messages", {{"client_msg_id", "one"}, {"text", "Is it warm?"}});
+  s.buyer.post(room + "/messages", {{"client_msg_id", "one"}, {"text", "Is it light?"}});
   s.seller.post(room + "/messages", {{"client_msg_id", "two"}, {"text", "Yes."}});
   s.seller.post("/v1/me/blocks", {{"user_id", s.buyer.id}});
   s.buyer.get(room).expect("/last_seq", 2);
@@ -215,6 +320,8 @@ void ban(small_shop& s) {
 
 void deletion(small_shop& s) {
   s.seller.remove("/v1/me");
+  s.seller.post("/v1/me/deletion/cancel");
+  s.seller.remove("/v1/me");
   s.market.skip(days{31});
   s.market.skip(1h);
   s.buyer.finish(s.buyer.start(http_method::get, "/v1/listings/" + s.listing))
@@ -244,6 +351,12 @@ const std::vector<market_story>& market_stories() {
       {"moderation", stories::moderation},
       {"ban", stories::ban},
       {"deletion", stories::deletion},
+      {"second_step", stories::second_step},
+      {"guest_cart", stories::guest_cart},
+      {"debt", stories::debt},
+      {"invoice", stories::invoice},
+      {"webhook", stories::webhook},
+      {"notice", stories::notice},
   };
   return all;
 }
@@ -254,8 +367,8 @@ small_shop::small_shop(test_market& of) : market(of) {
 }
 
 std::string small_shop::sell(const nlohmann::json& other) {
-  nlohmann::json body{{"title", "Wool coat"}, {"description", "Warm."},    {"category", "clothes"},
-                      {"condition", "good"},  {"price", euro_cents(4000)}, {"quantity", 2},
+  nlohmann::json body{{"title", "Bicycle"},  {"description", "Rides well."}, {"category", "bikes"},
+                      {"condition", "good"}, {"price", euro_cents(4000)},    {"quantity", 2},
                       {"allow_offers", true}};
   body.update(other);
   auto id = seller.post("/v1/listings", body).id();
