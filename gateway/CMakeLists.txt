@@ -317,6 +317,7 @@ add_library(resalehub_drivers STATIC
   providers/otlp_encoding.cpp
   providers/otlp_exporter.cpp
   providers/s3_bucket.cpp
+  providers/foreign_json.cpp
   providers/provider_list.cpp
   providers/sandbox_post/label_pdf.cpp
   providers/sandbox_post/port.cpp

@@ -24,58 +24,7 @@ request_budget_options budget_of(const options& set, const provider_parts& parts
       .wait_max = *set.sendcloud_timeout_ms};
 }
 
-const nlohmann::json& missing_value() {
-  static const nlohmann::json null;
-  return null;
-}
-
-const nlohmann::json& value_at(const void* value, const std::string& pointer) {
-  const auto& root = *static_cast<const nlohmann::json*>(value);
-  const nlohmann::json::json_pointer path{pointer};
-  return root.contains(path) ? root[path] : missing_value();
-}
-
 }  // namespace
-
-api_value api_value::parse(std::string_view json) {
-  return api_value{std::make_shared<nlohmann::json>(nlohmann::json::parse(json, nullptr, false))};
-}
-
-api_value api_value::member(const std::string& pointer) const {
-  return api_value{std::shared_ptr<const void>{value_, &value_at(value_.get(), pointer)}};
-}
-
-bool api_value::has(const std::string& pointer) const {
-  return &value_at(value_.get(), pointer) != &missing_value();
-}
-
-std::string api_value::text(const std::string& pointer) const {
-  const auto& value = value_at(value_.get(), pointer);
-  if (value.is_string()) return value.get<std::string>();
-  return value.is_number_integer() ? value.dump() : "";
-}
-
-std::optional<double> api_value::number(const std::string& pointer) const {
-  const auto& value = value_at(value_.get(), pointer);
-  return value.is_number() ? std::optional{value.get<double>()} : std::nullopt;
-}
-
-std::optional<bool> api_value::flag(const std::string& pointer) const {
-  const auto& value = value_at(value_.get(), pointer);
-  return value.is_boolean() ? std::optional{value.get<bool>()} : std::nullopt;
-}
-
-bool api_value::is_array(const std::string& pointer) const {
-  return value_at(value_.get(), pointer).is_array();
-}
-
-std::vector<api_value> api_value::items(const std::string& pointer) const {
-  std::vector<api_value> found;
-  if (!is_array(pointer)) return found;
-  for (const auto& one : value_at(value_.get(), pointer))
-    found.push_back(api_value{std::shared_ptr<const void>{value_, &one}});
-  return found;
-}
 
 std::string measures_of(const carrier_port::parcel& parcel) {
   return nlohmann::json{{"weight", {{"value", std::to_string(parcel.weight_grams)}, {"unit", "g"}}},
@@ -87,7 +36,8 @@ std::string measures_of(const carrier_port::parcel& parcel) {
       .dump();
 }
 
-carrier_port::refused refusal_in(const api_value& object, carrier_port::refusal_reason otherwise) {
+carrier_port::refused refusal_in(const foreign_json& object,
+                                 carrier_port::refusal_reason otherwise) {
   const auto field = object.text("/errors/0/source/pointer");
   const bool is_address =
       field.find("_address") != std::string::npos || field.find("postal_code") != std::string::npos;
@@ -137,7 +87,7 @@ void port_call::take_response(request_budget& budget, const result<client_respon
   if (status / 100 != 2 && !is_refusal) return fail("status " + std::to_string(status));
   const api_response read{.status = status,
                           .bytes = response->body,
-                          .body = api_value::parse(response->body)};
+                          .body = foreign_json::parse(response->body)};
   // Sendcloud's sentence is not logged, because it may quote an address.
   if (is_refusal)
     log_event(status == 409 ? log_level::info : log_level::warning, "sendcloud_refused",

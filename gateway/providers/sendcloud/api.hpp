@@ -11,31 +11,11 @@
 #include <vector>
 
 #include "actors/ports/carrier.hpp"
+#include "gateway/providers/foreign_json.hpp"
 #include "gateway/providers/payment_provider.hpp"
 #include "gateway/providers/request_budget.hpp"
 
 namespace resalehub::sendcloud {
-
-/// A JSON value from Sendcloud. A pointer is like "/data/id". A value that is missing or has
-/// another type reads as empty.
-class api_value {
- public:
-  static api_value parse(std::string_view json);
-
-  api_value member(const std::string& pointer) const;
-  bool has(const std::string& pointer) const;
-  /// Reads a string or an integer.
-  std::string text(const std::string& pointer) const;
-  std::optional<double> number(const std::string& pointer) const;
-  std::optional<bool> flag(const std::string& pointer) const;
-  bool is_array(const std::string& pointer) const;
-  std::vector<api_value> items(const std::string& pointer) const;
-
- private:
-  explicit api_value(std::shared_ptr<const void> value) : value_(std::move(value)) {}
-
-  std::shared_ptr<const void> value_;  ///< a nlohmann::json, which keeps its document alive
-};
 
 struct api_request {
   std::string method;
@@ -48,7 +28,7 @@ struct api_request {
 struct api_response {
   int status = 0;
   std::string_view bytes;
-  api_value body;
+  foreign_json body;
 
   bool is_refusal() const { return status >= 400; }
 };
@@ -109,6 +89,7 @@ void perform(const port_call& call, const carrier_port::read_document& c);
 /// Returns a JSON object with the members `weight` and `dimensions`.
 std::string measures_of(const carrier_port::parcel& parcel);
 /// Reads the first error of a response, or of a shipment whose announcement has failed.
-carrier_port::refused refusal_in(const api_value& object, carrier_port::refusal_reason otherwise);
+carrier_port::refused refusal_in(const foreign_json& object,
+                                 carrier_port::refusal_reason otherwise);
 
 }  // namespace resalehub::sendcloud

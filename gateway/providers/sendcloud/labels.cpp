@@ -39,7 +39,9 @@ constexpr std::pair<std::string_view, scan_kind> scanned_statuses[] = {
     {"COLLECTED_BY_CUSTOMER", scan_kind::delivered},
     {"RETURNED_TO_SENDER", scan_kind::returned_to_sender}};
 
-std::string status_of(const api_value& shipment) { return shipment.text("/parcels/0/status/code"); }
+std::string status_of(const foreign_json& shipment) {
+  return shipment.text("/parcels/0/status/code");
+}
 
 std::string shipment_path(const std::string& label_ref) {
   return "/shipments/" + percent_encode(label_ref.substr(label_ref.find('/') + 1));
@@ -50,7 +52,7 @@ std::string if_printable(std::string value, std::size_t bytes_max) {
   return validate_text(value, 1, bytes_max, text_form::printable_ascii) ? "" : value;
 }
 
-carrier_port::label_report report_of(const api_value& shipment, instant now) {
+carrier_port::label_report report_of(const foreign_json& shipment, instant now) {
   const auto parcel = shipment.member("/parcels/0");
   carrier_port::label_report report{
       .label_ref = parcel.text("/id") + '/' + shipment.text("/id"),
@@ -118,7 +120,7 @@ std::string shipment_for(const carrier_port::create_label& c, const std::string&
   return out.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
-void finish_with_new_label(const port_call& call, const api_value& shipment) {
+void finish_with_new_label(const port_call& call, const foreign_json& shipment) {
   const auto status = status_of(shipment);
   if (status == "ANNOUNCEMENT_FAILED") call.finish(refusal_in(shipment, refusal_reason::other));
   else if (status.empty() || status == "ANNOUNCING") call.fail("the label is not announced yet");

@@ -107,7 +107,7 @@ psp::webhook_reader make_webhook_reader(const options& set) {
     if (secret.empty()) return problem{code::invalid_signature, "No signing secret is set."};
     if (!equals_in_constant_time(signature, to_hex(hmac_sha256(secret, body))))
       return problem{code::invalid_signature, "The signature does not match the body."};
-    const auto event = api_value::parse(body);
+    const auto event = foreign_json::parse(body);
     psp::webhook hook{.id = to_hex(sha256_digest(body)), .type = event.text("/action")};
     if (hook.type.empty())
       return problem{code::malformed_request, "The body is not an event of Sendcloud."};

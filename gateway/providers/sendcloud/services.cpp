@@ -24,7 +24,7 @@ bool is_wanted_carrier(const options& set, const std::string& carrier) {
 // -- rates ----------------------------------------------------------------------------------------
 
 /// Reads a price such as {"value": "6.15", "currency": "EUR"}, and rounds it up.
-std::optional<std::int64_t> read_price(const api_value& price, const currency& unit) {
+std::optional<std::int64_t> read_price(const foreign_json& price, const currency& unit) {
   if (price.text("/currency") != unit.text()) return std::nullopt;
   const auto written = price.text("/value");
   const auto point = std::min(written.find('.'), written.size());
@@ -37,7 +37,7 @@ std::optional<std::int64_t> read_price(const api_value& price, const currency& u
   return std::int64_t{*minor} + (has_rest ? 1 : 0);
 }
 
-bool reaches_destination(const api_value& option, const carrier_port::parcel& parcel) {
+bool reaches_destination(const foreign_json& option, const carrier_port::parcel& parcel) {
   const auto last_mile = option.text("/functionalities/last_mile");
   const auto& point = parcel.pickup_point;
   if (!point)
@@ -49,7 +49,7 @@ bool reaches_destination(const api_value& option, const carrier_port::parcel& pa
 }
 
 /// The sender prints a label and takes the parcel to the carrier, without customs documents.
-bool is_suitable(const api_value& option, const carrier_port::parcel& parcel) {
+bool is_suitable(const foreign_json& option, const carrier_port::parcel& parcel) {
   for (const auto& field : option.items("/requirements/fields"))
     if ((field.text("") == "to_email" && parcel.to.email.empty()) ||
         (field.text("") == "to_telephone" && parcel.to.phone.empty()))
@@ -61,7 +61,7 @@ bool is_suitable(const api_value& option, const carrier_port::parcel& parcel) {
          reaches_destination(option, parcel);
 }
 
-carrier_port::outcome choose_rate(const std::vector<api_value>& offered,
+carrier_port::outcome choose_rate(const std::vector<foreign_json>& offered,
                                   const carrier_port::find_rate& c, const options& set) {
   // A contract of the owner's own has the price 0 if Sendcloud does not know it, and comes last.
   const auto rank = [](std::int64_t cost) { return std::pair{cost == 0, cost}; };
@@ -91,7 +91,7 @@ bool assign(Text& field, std::string value) {
   return !validate_text(field.value, Text::min, Text::max, Text::form);
 }
 
-std::optional<carrier_port::nearby_point> read_point(const api_value& found) {
+std::optional<carrier_port::nearby_point> read_point(const foreign_json& found) {
   carrier_port::nearby_point out{.point = {},
                                  .is_locker = found.text("/general_shop_type") == "locker"};
   auto& point = out.point;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cctype>
 #include <charconv>
-#include <nlohmann/json.hpp>
 
 #include "base/log.hpp"
 #include "base/text.hpp"
@@ -26,14 +25,6 @@ std::int64_t to_number(const std::string& text) {
   std::int64_t number = 0;
   std::from_chars(text.data(), text.data() + text.size(), number);
   return number;
-}
-
-void add_values(const nlohmann::json& value, const std::string& path,
-                std::map<std::string, std::string>& values) {
-  if (value.is_string()) values[path] = value.get<std::string>();
-  if (value.is_number() || value.is_boolean()) values[path] = value.dump();
-  if (value.is_structured())
-    for (const auto& one : value.items()) add_values(one.value(), path + one.key() + '/', values);
 }
 
 std::string response_field(const client_response& response, const std::string& name) {
@@ -63,13 +54,12 @@ log_level level_of_refusal(const api_object& refusal) {
 
 api_object api_object::parse(std::string_view json) {
   api_object parsed;
-  add_values(nlohmann::json::parse(json, nullptr, false), "", parsed.values_);
+  parsed.value_ = foreign_json::parse(json);
   return parsed;
 }
 
 std::string api_object::text(const std::string& path) const {
-  const auto found = values_.find(path.empty() ? path : path + '/');
-  return found == values_.end() ? "" : found->second;
+  return value_.text(path.empty() ? path : '/' + path);
 }
 
 std::int64_t api_object::number(const std::string& path) const { return to_number(text(path)); }
@@ -81,21 +71,15 @@ std::optional<currency> api_object::unit(const std::string& path) const {
 }
 
 api_object api_object::member(const std::string& path) const {
-  const auto prefix = path + '/';
   api_object found;
-  for (auto at = values_.lower_bound(prefix); at != values_.end() && at->first.starts_with(prefix);
-       ++at)
-    found.values_.emplace(at->first.substr(prefix.size()), at->second);
+  found.value_ = value_.member('/' + path);
   return found;
 }
 
 std::vector<api_object> api_object::items(const std::string& path) const {
   std::vector<api_object> found;
-  while (true) {
-    auto next = member(path + '/' + std::to_string(found.size()));
-    if (next.values_.empty()) return found;
-    found.push_back(std::move(next));
-  }
+  for (auto& one : value_.items('/' + path)) found.emplace_back().value_ = std::move(one);
+  return found;
 }
 
 std::string api_object::error_code(const std::string& path) const {

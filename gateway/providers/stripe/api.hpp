@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "gateway/providers/foreign_json.hpp"
 #include "gateway/providers/payment_provider.hpp"
 #include "gateway/providers/request_budget.hpp"
 
@@ -39,7 +40,9 @@ class api_object {
 
   std::string text(const std::string& path = {}) const;
   std::int64_t number(const std::string& path) const;
-  bool is_true(const std::string& path) const { return text(path) == "true"; }
+  bool is_true(const std::string& path) const {
+    return value_.flag('/' + path).value_or(text(path) == "true");
+  }
   /// Reads seconds since 1970.
   instant time(const std::string& path) const { return {number(path) * 1000}; }
   /// Returns nothing if the value is not a currency of ISO 4217.
@@ -59,8 +62,7 @@ class api_object {
   bool is_of_trial() const { return is_true("metadata/resalehub_trial"); }
 
  private:
-  /// Strings, numbers and booleans as text, by their path with a slash at its end.
-  std::map<std::string, std::string> values_;
+  foreign_json value_;
 };
 
 using form = std::map<std::string, std::string>;
