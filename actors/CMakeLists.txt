@@ -186,6 +186,17 @@ add_library(resalehub_actors STATIC
   integration/event_log.cpp
   integration/webhook_endpoint.cpp
   market/moderation.cpp
+  modules/accounting.cpp
+  modules/accounts.cpp
+  modules/catalog.cpp
+  modules/community.cpp
+  modules/integration.cpp
+  modules/market.cpp
+  modules/money.cpp
+  modules/promotion.cpp
+  modules/shipping.cpp
+  modules/staff.cpp
+  modules/trade.cpp
   money/balance.cpp
   money/bank_account.cpp
   money/books.cpp

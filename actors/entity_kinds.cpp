@@ -5,25 +5,42 @@
 #include <map>
 #include <set>
 #include "actors/market/figure_names.hpp"
+#include "actors/modules/module.hpp"
 
 namespace resalehub {
 
-// Declares the `kind()` function of every entity. Each is defined in the source file of its entity,
-// so this file need not include the headers of all entities.
-#define ENTITY_KIND(name, routes) \
-  namespace name {                \
-  const entity_kind& kind();      \
-  }
-#include "actors/entity_kinds.inc"
-#undef ENTITY_KIND
+#define RESALEHUB_ROUTES_MODULE(area)
+#define RESALEHUB_MODULE(area) area_module area##_module();
+#include "actors/modules/modules.inc"
+#undef RESALEHUB_MODULE
+
+std::span<const area_module> area_modules() {
+#define RESALEHUB_MODULE(area) area##_module(),
+  static const std::array all{
+#include "actors/modules/modules.inc"
+  };
+  return all;
+}
+
+namespace {
+
+template <class List>
+auto join_modules(List area_module::*member) {
+  std::vector<typename List::value_type> all;
+  for (const auto& area : area_modules())
+    all.insert(all.end(), (area.*member).begin(), (area.*member).end());
+  return all;
+}
+
+}  // namespace
+
+std::span<const notification_rule> notification_rules() {
+  static const auto rules = join_modules(&area_module::notifications);
+  return rules;
+}
 
 std::span<const entity_kind> entity_kinds() {
-#define ENTITY_KIND(name, routes) name::kind(),
-  static const std::array kinds{
-#include "actors/entity_kinds.inc"
-#include "base/check.hpp"
-  };
-#undef ENTITY_KIND
+  static const auto kinds = join_modules(&area_module::kinds);
   static const bool have_senders = std::ranges::none_of(
       kinds, [](const entity_kind& kind) { return kind.make_entity()->commands().empty(); });
   check(have_senders, "every entity of the market declares the senders of its commands");
@@ -31,9 +48,14 @@ std::span<const entity_kind> entity_kinds() {
 }
 
 const entity_kind* find_entity_kind(kind_prefix prefix) {
-  for (const auto& kind : entity_kinds())
-    if (kind.prefix == prefix) return &kind;
-  return nullptr;
+  static const auto by_prefix = [] {
+    std::map<kind_prefix, const entity_kind*> all;
+    for (const auto& kind : entity_kinds())
+      check(all.emplace(kind.prefix, &kind).second, "no two kinds have the same prefix");
+    return all;
+  }();
+  const auto found = by_prefix.find(prefix);
+  return found == by_prefix.end() ? nullptr : found->second;
 }
 
 row_slot_rule find_index_rule(std::string_view name) {

@@ -1,5 +1,5 @@
 #pragma once
-/// All kinds of entities of the market, as listed in entity_kinds.inc. The runtime finds the kind
+/// All kinds of entities of the market, as its modules list them. The runtime finds the kind
 /// of an entity by the prefix of its id. Any thread.
 
 #include <span>

@@ -3,6 +3,7 @@
 #include <atomic>
 #include <utility>
 
+#include "actors/modules/module.hpp"
 #include "actors/ports/carrier.hpp"
 #include "actors/ports/payout.hpp"
 #include "actors/ports/picture_download.hpp"
@@ -18,22 +19,6 @@
 #include "gateway/server/copy_guard.hpp"
 
 namespace resalehub {
-namespace {
-
-/// `start` or `connect_gateway` attaches a driver to each of these that is in use.
-constexpr std::string_view external_port_names[] = {
-    bucket_port,
-    carrier_port::name,
-    payout_port::name,
-    picture_download::port,
-    psp::port,
-    webhook::port,
-    name_of(messaging::channel::email),
-    name_of(messaging::channel::sms),
-    name_of(messaging::channel::push),
-};
-
-}  // namespace
 
 void external_services::start(entity_router& entities, const cluster_admin& cluster,
                               const secret_key& cluster_secret) {
@@ -135,7 +120,8 @@ class external_services::port_forwarder final : public external_port {
 external_services::external_services(const options& set, clock_port& clock, entropy_port& entropy,
                                      const settings_source& settings)
     : options_(set), clock_(clock), messaging_(set, clock, entropy, settings) {
-  for (const auto name : external_port_names) ports_[name] = std::make_unique<port_forwarder>();
+  for (const auto& area : area_modules())
+    for (const auto name : area.ports) ports_[name] = std::make_unique<port_forwarder>();
 }
 
 external_services::~external_services() { stop(); }

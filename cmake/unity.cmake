@@ -29,6 +29,7 @@ function(compile_folders_as_units target)
     cmake_path(RELATIVE_PATH folder BASE_DIRECTORY ${CMAKE_SOURCE_DIR})
     string(REGEX REPLACE "^(${whole_folders})/.*" "\\1" folder "${folder}")
     string(REGEX REPLACE "^(${small_folders})$" small folder "${folder}")
+    string(REPLACE actors/modules actors/verify folder "${folder}")  # they read the same states
     cmake_path(GET folder FILENAME group)
     if(source MATCHES "/(${large_subjects})[^/]*$")
       cmake_path(GET CMAKE_MATCH_1 FILENAME group)

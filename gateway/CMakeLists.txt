@@ -106,6 +106,7 @@ add_library(resalehub_gateway STATIC
   api/accounting/seller_report.cpp
   api/accounting/seller_report_file.cpp
   api/accounting/statements.cpp
+  api/accounting/module.cpp
   api/accounts/api_keys.cpp
   api/accounts/export_archive.cpp
   api/accounts/one_time_codes.cpp
@@ -118,6 +119,7 @@ add_library(resalehub_gateway STATIC
   api/accounts/sign_in.cpp
   api/accounts/sign_up.cpp
   api/accounts/users.cpp
+  api/accounts/module.cpp
   api/catalog/imports/adopted_pictures.cpp
   api/catalog/imports/code_pages.cpp
   api/catalog/imports/column_layout.cpp
@@ -155,6 +157,7 @@ add_library(resalehub_gateway STATIC
   api/catalog/widening_search.cpp
   api/catalog/vacations.cpp
   api/catalog/wishlists.cpp
+  api/catalog/module.cpp
   api/community/blocks.cpp
   api/community/deal_thread.cpp
   api/community/mail_status.cpp
@@ -164,6 +167,7 @@ add_library(resalehub_gateway STATIC
   api/community/reviews.cpp
   api/community/rooms.cpp
   api/community/sandbox_outbox.cpp
+  api/community/module.cpp
   api/integration/consumers.cpp
   api/integration/event_catalog.cpp
   api/integration/event_positions.cpp
@@ -171,6 +175,7 @@ add_library(resalehub_gateway STATIC
   api/integration/event_stream.cpp
   api/integration/events.cpp
   api/integration/webhook_endpoints.cpp
+  api/integration/module.cpp
   api/market/going_live.cpp
   api/market/fees.cpp
   api/market/import/checkout_record.cpp
@@ -189,6 +194,7 @@ add_library(resalehub_gateway STATIC
   api/market/public_settings.cpp
   api/market/settings_revisions.cpp
   api/market/storefront.cpp
+  api/market/module.cpp
   api/money/books.cpp
   api/money/books_watch.cpp
   api/money/payments.cpp
@@ -196,11 +202,13 @@ add_library(resalehub_gateway STATIC
   api/money/provider_books.cpp
   api/money/provider_events.cpp
   api/money/sandbox_payments.cpp
+  api/money/module.cpp
   api/office/list_items.cpp
   api/office/list_reader.cpp
   api/office/lists.cpp
   api/office/overview.cpp
   api/office/overview_sums.cpp
+  api/office/module.cpp
   api/operations/backups.cpp
   api/operations/cluster_admin.cpp
   api/operations/documentation.cpp
@@ -209,7 +217,9 @@ add_library(resalehub_gateway STATIC
   api/operations/monitoring.cpp
   api/operations/node_monitor.cpp
   api/operations/old_metric_names.cpp
+  api/operations/module.cpp
   api/promotion/campaigns.cpp
+  api/promotion/module.cpp
   api/search_aids/geonames.cpp
   api/search_aids/geonames_zip.cpp
   api/search_aids/missed_search_counter.cpp
@@ -237,6 +247,7 @@ add_library(resalehub_gateway STATIC
   api/shipping/carriers.cpp
   api/shipping/sandbox_shipments.cpp
   api/shipping/shipments.cpp
+  api/shipping/module.cpp
   api/staff/approvals.cpp
   api/staff/audit_log.cpp
   api/staff/content_notices.cpp
@@ -246,6 +257,7 @@ add_library(resalehub_gateway STATIC
   api/staff/staff.cpp
   api/staff/support_tickets.cpp
   api/staff/visitors.cpp
+  api/staff/module.cpp
   api/trade/bundle_discounts.cpp
   api/trade/carts.cpp
   api/trade/checkouts.cpp
@@ -255,6 +267,7 @@ add_library(resalehub_gateway STATIC
   api/trade/order_records.cpp
   api/trade/orders.cpp
   api/trade/seller_kinds.cpp
+  api/trade/module.cpp
   gateway.cpp
   gateway_settings.cpp
   pages/addresses.cpp

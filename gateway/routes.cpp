@@ -4,38 +4,10 @@
 
 namespace resalehub {
 
-// Each function is defined in the file of its resource, beside the handlers.
-#define ENTITY_KIND(kind, routes_function) api_resource routes_function();
-#include "actors/entity_kinds.inc"
-#undef ENTITY_KIND
-api_resource session_routes();
-api_resource public_settings_routes();
-api_resource market_picture_routes();
-api_resource market_import_routes();
-api_resource going_live_routes();
-api_resource mail_status_routes();
-api_resource search_routes();
-api_resource sold_price_routes();
-api_resource api_key_routes();
-api_resource staff_routes();
-api_resource list_routes();
-api_resource audit_log_routes();
-api_resource overview_routes();
-api_resource book_routes();
-api_resource fee_routes();
-api_resource journal_routes();
-api_resource statement_routes();
-api_resource live_channel_routes();
-api_resource documentation_routes();
-api_resource monitoring_routes();
-api_resource cluster_admin_routes();
-api_resource backup_routes();
-api_resource fault_routes();
-api_resource sandbox_payment_routes();
-api_resource carrier_routes();
-
-/// entity_kinds.inc names this function for entity kinds that clients cannot reach.
-api_resource no_routes() { return {.name = {}, .description = {}}; }
+#define RESALEHUB_ROUTES_MODULE RESALEHUB_MODULE
+#define RESALEHUB_MODULE(area) std::vector<api_resource (*)()> area##_resources();
+#include "actors/modules/modules.inc"
+#undef RESALEHUB_MODULE
 
 namespace {
 
@@ -59,23 +31,9 @@ void complete_routes(api_resource& group) {
 const std::vector<api_resource>& api_resources() {
   static const std::vector<api_resource> all = [] {
     std::vector<api_resource> out;
-    for (auto* const function : {session_routes,        api_key_routes,
-                                 staff_routes,          list_routes,
-                                 audit_log_routes,      overview_routes,
-#define ENTITY_KIND(kind, routes_function) routes_function,
-#include "actors/entity_kinds.inc"
-#undef ENTITY_KIND
-                                 mail_status_routes,    public_settings_routes,
-                                 market_picture_routes, market_import_routes,
-                                 going_live_routes,     search_routes,
-                                 sold_price_routes,     live_channel_routes,
-                                 documentation_routes,  monitoring_routes,
-                                 cluster_admin_routes,  backup_routes,
-                                 book_routes,           fee_routes,
-                                 journal_routes,        statement_routes,
-                                 carrier_routes,        sandbox_payment_routes,
-                                 fault_routes})
-      if (auto one = function(); !one.routes.empty()) out.push_back(std::move(one));
+#define RESALEHUB_MODULE(area) \
+  for (auto* const function : area##_resources()) out.push_back(function());
+#include "actors/modules/modules.inc"
     for (auto& group : out) complete_routes(group);
     return out;
   }();

@@ -82,6 +82,7 @@ def folder_of(path):
 
 def component_of(path):
     """The entry of FOLDERS to which the file should belong."""
+    path = path.replace("actors/modules/", "actors/verify/")  # modules have checks for `verify`
     found = re.match(ONE_COMPONENT, path)
     return found[1] if found else folder_of(path)
 

@@ -31,6 +31,7 @@ struct notification_rule {
   /// for the id of its entity.
   std::string_view link;
 };
+/// Returns the rules of all modules (actors/modules/).
 std::span<const notification_rule> notification_rules();
 /// Returns null if events of this type cause no notification.
 const notification_rule* find_notification_rule(std::string_view event_type);

@@ -104,21 +104,17 @@ class reload_checking_entity final : public loaded_entity {
   std::vector<std::string> events_;
 };
 
-constexpr std::size_t kind_count = 0
-#define ENTITY_KIND(name, routes) +1
-#include "actors/entity_kinds.inc"
-#undef ENTITY_KIND
-    ;
+constexpr std::size_t kinds_max = 96;
 
 template <std::size_t... Numbers>
 const entity_kind* checked_kind(kind_prefix prefix, std::index_sequence<Numbers...>) {
-  static const std::array<std::unique_ptr<loaded_entity> (*)(), kind_count> factories{
+  static const std::array<std::unique_ptr<loaded_entity> (*)(), kinds_max> factories{
       []() -> std::unique_ptr<loaded_entity> {
         return std::make_unique<reload_checking_entity>(entity_kinds()[Numbers]);
       }...};
   static const auto kinds = [] {
     std::vector<entity_kind> all(entity_kinds().begin(), entity_kinds().end());
-    for (std::size_t i = 0; i < all.size(); ++i) all[i].make_entity = factories[i];
+    for (std::size_t i = 0; i < all.size(); ++i) all[i].make_entity = factories.at(i);
     return all;
   }();
   for (const auto& kind : kinds)
@@ -127,7 +123,7 @@ const entity_kind* checked_kind(kind_prefix prefix, std::index_sequence<Numbers.
 }
 
 const entity_kind* reload_checking_kind(kind_prefix prefix) {
-  return checked_kind(prefix, std::make_index_sequence<kind_count>{});
+  return checked_kind(prefix, std::make_index_sequence<kinds_max>{});
 }
 
 /// Three users who send random commands, valid or not.

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "gateway/api/shared/routes.hpp"
+#include "gateway/routing/route_matcher.hpp"
 #include "tests/support/gateway_fixture.hpp"
 
 using namespace resalehub;
@@ -277,4 +278,20 @@ TEST_CASE("no route of the previous data format waits for the gate") {
     const auto response = api.call(method, target_of(*row), example_request(*row, owner.token));
     CHECK(response.text.find("needs data format") == std::string::npos);
   }
+}
+
+TEST_CASE("no path belongs to two resources, so the order of the modules does not matter") {
+  using namespace resalehub;
+  for (const auto served_on : {listener::public_api, listener::admin})
+    for (const auto& group : api_resources()) {
+      const std::vector alone{group};
+      const route_matcher matcher{alone, served_on};
+      for (const auto& other : api_resources())
+        for (const auto& row : other.routes) {
+          if (&other == &group || (row.served_on != served_on && row.served_on != listener::both))
+            continue;
+          if (const auto found = matcher.match(row.at.method, row.at.pattern); found && found->row)
+            FAIL_CHECK(found->row->at.pattern << " hides " << row.at.pattern);
+        }
+    }
 }

@@ -1,0 +1,49 @@
+#include "actors/catalog/listing/listing.hpp"
+#include "actors/modules/module.hpp"
+#include "actors/ports/bucket.hpp"
+#include "actors/ports/picture_download.hpp"
+#include "actors/verify/state_checks.hpp"
+
+namespace resalehub {
+namespace verify {
+namespace {
+
+void add_listing(comparisons& sums, const listing_id& id, const listing::state& s) {
+  if (s.available() < 0)
+    violate(sums, invariant::stock_accounted, id, "more is sold and reserved than exists");
+  std::int64_t reserved = 0;
+  for (const auto& [holder, reservation] : s.holds) {
+    reserved += reservation.quantity;
+    sums.add_claim({holder, topic::holder_runs}, 1, {id, holder});
+  }
+  expect(sums, invariant::stock_accounted, id, "the reserved quantity", s.held, reserved);
+  sums.add_claim({id, topic::sold_quantity}, s.sold_here());
+}
+
+}  // namespace
+}  // namespace verify
+
+constexpr notification_rule catalog_notifications[] = {
+    {"wishlist.cheaper", audience::everybody, "wishlist", "/listings/{listing_id}"},
+    {"wishlist.back_on_sale", audience::everybody, "wishlist", "/listings/{listing_id}"},
+    {"wishlist.nearly_gone", audience::everybody, "wishlist", "/listings/{listing_id}"},
+    {"saved_search.matched", audience::everybody, "searches",
+     "/wishlist/searches/{saved_search_id}"},
+    {"saved_search.seller_published", audience::everybody, "searches",
+     "/wishlist/searches/{saved_search_id}"},
+    {"listing.expired", audience::seller, "questions", "/listings/{id}"},
+    {"question.approved", audience::seller, "questions", "/listings/{listing_id}"},
+    {"question.answered", audience::buyer, "questions", "/listings/{listing_id}"},
+};
+
+RESALEHUB_KINDS(catalog_kinds, listing, picture, vacation, listing_batch, import_job, question,
+                wishlist, watchers, saved_searches)
+
+area_module catalog_module() {
+  return {.kinds = catalog_kinds(),
+          .ports = {bucket_port, picture_download::port},
+          .notifications = catalog_notifications,
+          .checks = {verify::check_states<verify::add_listing>}};
+}
+
+}  // namespace resalehub

@@ -1,0 +1,26 @@
+#include "actors/modules/module.hpp"
+
+namespace resalehub {
+
+constexpr notification_rule staff_notifications[] = {
+    {"staff.dispute_escalated", audience::everybody, "disputes", "/staff/disputes/{dispute_id}"},
+    {"staff.dispute_answered", audience::everybody, "disputes", "/staff/disputes/{dispute_id}"},
+    {"staff.approval_requested", audience::everybody, "support", "/staff/approvals"},
+    {"staff.settings_changed", audience::everybody, "support", "/owner/history"},
+    {"staff.legal_page_published", audience::everybody, "support", "/staff/legal"},
+    {"staff.coupon_changed", audience::everybody, "support", "/staff/coupons"},
+    {"staff.data_exported", audience::everybody, "support", "/staff/audit-log"},
+    {"staff.second_factor_reset", audience::everybody, "support", "/staff/audit-log"},
+    {"case.decided", audience::everybody, "support", "/cases/{id}"},
+    {"report.decided", audience::everybody, "support", "/support"},
+    {"support_ticket.answered", audience::everybody, "support", "/support/{id}"},
+};
+
+RESALEHUB_KINDS(staff_kinds, approval, moderation_case, content_notice, restriction, rule_book,
+                support_ticket)
+
+area_module staff_module() {
+  return {.kinds = staff_kinds(), .notifications = staff_notifications};
+}
+
+}  // namespace resalehub

@@ -1,0 +1,7 @@
+#include "gateway/api/shared/routes.hpp"
+
+namespace resalehub {
+
+RESALEHUB_RESOURCES(accounts, api_key_routes, privacy_routes, session_routes, user_routes)
+
+}  // namespace resalehub

@@ -1,0 +1,7 @@
+#include "gateway/api/shared/routes.hpp"
+
+namespace resalehub {
+
+RESALEHUB_RESOURCES(office, list_routes, overview_routes)
+
+}  // namespace resalehub

@@ -1,0 +1,8 @@
+#include "gateway/api/shared/routes.hpp"
+
+namespace resalehub {
+
+RESALEHUB_RESOURCES(operations, backup_routes, cluster_admin_routes, documentation_routes,
+                    fault_routes, monitoring_routes)
+
+}  // namespace resalehub

@@ -1,0 +1,8 @@
+#include "gateway/api/shared/routes.hpp"
+
+namespace resalehub {
+
+RESALEHUB_RESOURCES(trade, bundle_discount_routes, cart_routes, checkout_routes, coupon_routes,
+                    dispute_routes, offer_routes, order_routes)
+
+}  // namespace resalehub
