@@ -1,7 +1,7 @@
 #pragma once
 /// The topics of `verify` across entities and rows. Each topic compares a *claim*, which is a
 /// number from one entity, with the sum of the *terms* that other entities or rows contribute.
-/// invariants.cpp makes the claims and terms, and comparisons.hpp brings them together. Any thread.
+/// The modules make the claims and terms, and comparisons.hpp brings them together. Any thread.
 
 #include <cstdint>
 #include <string_view>

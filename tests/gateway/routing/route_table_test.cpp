@@ -290,8 +290,9 @@ TEST_CASE("no path belongs to two resources, so the order of the modules does no
         for (const auto& row : other.routes) {
           if (&other == &group || (row.served_on != served_on && row.served_on != listener::both))
             continue;
-          if (const auto found = matcher.match(row.at.method, row.at.pattern); found && found->row)
-            FAIL_CHECK(found->row->at.pattern << " hides " << row.at.pattern);
+          const auto found = matcher.match(row.at.method, row.at.pattern);
+          CAPTURE(group.name, row.at.pattern);
+          CHECK((found ? found->row : nullptr) == nullptr);
         }
     }
 }

@@ -147,7 +147,7 @@ void test_market::attempt(const http_request& request,
 
 market_client test_market::sign_up(const std::string& name) {
   market_client person{*this};
-  person.credentials_ = {{"email", name + "@example.org"}, {"password", "a password for stories"}};
+  person.credentials_ = {{"email", name + "@example.org"}, {"password", story_password}};
   auto body = person.credentials_;
   body["display_name"] = name;
   person.use_session(person.post("/v1/auth/signup", body));

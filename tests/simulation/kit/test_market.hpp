@@ -11,6 +11,8 @@
 
 namespace resalehub::simulation {
 
+inline constexpr const char* story_password = "a password for stories";
+
 struct market_options {
   std::uint64_t seed = 1;
   std::uint32_t partitions = 2;
@@ -77,6 +79,7 @@ class test_market : private market_setup, public test_cluster {
  public:
   explicit test_market(const market_options& given = {});
 
+  /// The account has the address NAME@example.org and `story_password`.
   market_client sign_up(const std::string& name);
   /// A visitor, who is the operator on paths below /admin and /sandbox.
   market_client visitor() { return market_client{*this}; }

@@ -36,8 +36,8 @@ constexpr std::array columns{
 
 using empty_reasons = std::array<std::string_view, columns.size()>;
 constexpr std::string_view query_commits_nothing = "a query commits nothing";
-constexpr std::string_view stays_on_node =
-    "it is not sent as a message: the runtime delivers it within the partition";
+constexpr std::string_view answered_once =
+    "the runtime passes an answer on once, and the test's account relies on that";
 
 struct matrix_row {
   message_selector which;
@@ -178,9 +178,7 @@ matrix_row with_a_loss() {
 
 std::vector<matrix_row> rows() {
   const empty_reasons for_query{"", "", "", "", "", query_commits_nothing, "", ""};
-  const empty_reasons for_reply{
-      stays_on_node, stays_on_node, stays_on_node, stays_on_node, stays_on_node, "", "",
-      stays_on_node};
+  const empty_reasons for_reply{"", "", answered_once, "", "", "", "", ""};
   return {
       ordinary<raft_message_batch>(),
       with_a_loss<membership_query>(),

@@ -16,12 +16,15 @@ std::string variable_or(const char* name, const char* otherwise) {
   return value != nullptr ? value : otherwise;
 }
 
-/// A user's entity counts as a person, so this has only those of its commands that name it.
 std::set<std::string> messages_between_entities() {
-  std::set<std::string> all;
+  // A user's entity sends as its person, so `senders` cannot tell these from a client's commands.
+  const std::set<std::string_view> of_users{"standing_notice", "update_contact",
+                                            "merge_guest_cart"};
+  std::set<std::string> all{"email_claim.claim", "email_claim.confirm", "email_claim.release"};
   for (const auto& kind : entity_kinds())
     for (const auto& [name, by] : kind.make_entity()->commands())
-      if (by.entity_count > 0 || (by.kinds & sent_by::any_entity.kinds) != 0)
+      if (by.entity_count > 0 || (by.kinds & sent_by::any_entity.kinds) != 0 ||
+          of_users.contains(name))
         all.insert(std::string{kind.name} + "." + std::string{name});
   return all;
 }

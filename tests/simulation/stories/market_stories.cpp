@@ -59,8 +59,10 @@ void second_step(small_shop& s) {
 
 void guest_cart(small_shop& s) {
   const auto cart = "/v1/carts/" + fill_cart(s);
-  s.buyer.post(cart + "/merge",
-               {{"guest_token", s.admin.post("/v1/auth/guest").at("/access_token")}});
+  const auto guest = s.admin.post("/v1/auth/guest").at("/access_token");
+  s.admin.post(
+      "/v1/auth/login",
+      {{"email", "buyer@example.org"}, {"password", story_password}, {"guest_token", guest}});
   s.buyer.get(cart).expect("/lines/0/quantity", 1);
 }
 
@@ -236,6 +238,34 @@ void invoice(small_shop& s) {
   s.seller.get("/v1/me/invoices").expect("/data/0/kind", "invoice");
 }
 
+void tax_data(small_shop& s) {
+  set_duties(s, {{"seller_report", {{"on", true}}}, {"notices", {{"on", true}}}});
+  s.listing = s.sell({{"price", euro_cents(300'000)}});
+  s.buyer.post(s.deliver(s.buy()) + "/waive-return");
+  for (int reminder = 0; reminder < 3; ++reminder) s.market.skip(days{21});
+  const auto path = "/restrictions/" + s.seller.get("/v1/restrictions").at("/data/0/id");
+  s.seller.post("/v1" + path + "/appeal", {{"text", "The letter is on its way."}});
+  s.hire("owner", "administrator")
+      .post("/v1/admin" + path + "/decide", {{"decision", "reverse"}, {"note", "Agreed."}});
+  expect_status(s.seller, "/v1" + path, "reversed");
+}
+
+void advertising(small_shop& s) {
+  for (int n = 0; n < 4; ++n) s.sell();  // five results have one sponsored place
+  const auto campaign =
+      "/v1/campaigns/" + s.seller
+                             .post("/v1/campaigns", {{"listing_ids", {s.listing}},
+                                                     {"bid", euro_cents(20)},
+                                                     {"budget", euro_cents(1000)}})
+                             .id();
+  s.seller.post(campaign + "/start");
+  const auto found = s.buyer.get("/v1/search?sponsored=true&q=bicycle");
+  for (const auto& hit : found.body["hits"])
+    if (hit["sponsored"] == true)
+      s.buyer.post("/v1/ads/events", {{"token", hit["ad_token"]}, {"type", "click"}});
+  s.seller.get(campaign).expect("/clicks", 1);
+}
+
 void webhook(small_shop& s) {
   const auto endpoint = "/v1/webhook-endpoints/" +
                         s.seller
@@ -290,18 +320,20 @@ void wish(small_shop& s) {
 
 void moderation(small_shop& s) {
   auto moderator = s.hire("moderator", "moderator");
-  moderator.post("/v1/admin/rules", {{"name", "All"},
-                                     {"type", "everything"},
-                                     {"applies_to", {"listing", "question", "message", "profile"}},
-                                     {"action", "hold"}});
+  moderator.post("/v1/admin/rules",
+                 {{"name", "All"},
+                  {"type", "everything"},
+                  {"applies_to", {"listing", "question", "message", "profile", "review"}},
+                  {"action", "hold"}});
   s.market.skip(10s);
   s.sell();
   s.buyer.post("/v1/listings/" + s.listing + "/questions", {{"text", "Is it real?"}});
   const auto room = s.buyer.post("/v1/rooms", {{"listing_id", s.listing}}).id();
   s.buyer.post("/v1/rooms/" + room + "/messages", {{"client_msg_id", "one"}, {"text", "Hello."}});
   s.buyer.patch("/v1/me", {{"display_name", "Other"}});
+  s.buyer.post(s.deliver(s.buy()) + "/reviews", {{"rating", 1}, {"text", "Buy mine."}});
   const auto cases = moderator.get("/v1/admin/cases");
-  for (const auto* n : {"/data/0/id", "/data/1/id", "/data/2/id", "/data/3/id"}) {
+  for (const auto* n : {"/data/0/id", "/data/1/id", "/data/2/id", "/data/3/id", "/data/4/id"}) {
     moderator.post("/v1/admin/cases/" + cases.at(n) + "/claim");
     moderator.post("/v1/admin/cases/" + cases.at(n) + "/decide",
                    {{"decision", "reject"}, {"policy_ref", "spam"}, {"note", "Advertising."}});
@@ -312,6 +344,7 @@ void moderation(small_shop& s) {
 void ban(small_shop& s) {
   auto moderator = s.hire("moderator", "moderator");
   s.seller.post("/v1/carts");
+  s.seller.post("/v1/me/seller/payout-account");
   s.buyer.post("/v1/listings/" + s.listing + "/offers", {{"amount", euro_cents(3000)}});
   const auto order = s.buy();
   moderator.post("/v1/admin/users/" + s.seller.id + "/ban", {{"reason", "fraud"}});
@@ -357,6 +390,8 @@ const std::vector<market_story>& market_stories() {
       {"invoice", stories::invoice},
       {"webhook", stories::webhook},
       {"notice", stories::notice},
+      {"advertising", stories::advertising},
+      {"tax_data", stories::tax_data},
   };
   return all;
 }
