@@ -266,12 +266,12 @@ int ctl_command::set_fault() {
 int ctl_command::print_fault(const result<parsed_json<fault_status>>& status) const {
   if (!status) return print_refusal(status.problem().detail);
   if (options_.json) return print(status->json);
-  const auto [is_enabled, hits, left_ms] = status->value;
+  const auto& [is_enabled, message, hits, left_ms] = status->value;
   if (!is_enabled) return print("faults are off: the option admin.faults turns them on");
   const auto state = left_ms > 0
                          ? "the fault ends in " + std::to_string((left_ms + 999) / 1000) + " s"
                          : "no fault is active";
-  return print(state + "; commands hit: " + std::to_string(hits));
+  return print(state + "; hits of " + message.value_or("commands") + ": " + std::to_string(hits));
 }
 
 int ctl_command::list_regions() {

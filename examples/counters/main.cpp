@@ -2,6 +2,7 @@
 
 #include <iostream>
 
+#include <filesystem>
 #include "app/stop_signals.hpp"
 #include "app/system_ports.hpp"
 #include "base/text.hpp"
@@ -78,6 +79,8 @@ result<std::unique_ptr<node>> start_node(const std::string& folder, int port, in
 
 result<done> serve(const std::string& folder, std::uint16_t port) {
   stop_signals signals;
+  std::error_code ignored;  // the first node reports a folder that is missing
+  std::filesystem::create_directories(folder, ignored);
   loop_group loops{1};
   std::vector<std::unique_ptr<node>> nodes;
   for (int number = 1; number <= 3; ++number) {

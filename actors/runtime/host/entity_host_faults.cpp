@@ -9,7 +9,8 @@ namespace resalehub {
 
 void entity_host::accept_fault(const request_envelope& request) {
   if (const auto* slot = entities_.find(request.to); slot != nullptr && slot->actor) {
-    log_event(log_level::warning, "fault_injected", {{"entity", to_text(request.to)}});
+    log_event(log_level::warning, "fault_injected",
+              {{"entity", to_text(request.to)}, {"fault", "kill"}});
     caf::anon_send_exit(slot->actor, caf::exit_reason::kill);
   }
   if (live_fault fault; unpack(request.body, fault)) faults_.set(std::move(fault));

@@ -23,9 +23,9 @@ result<live_fault> parse_fault(const fault_body& body) {
     if (wanted.substr(0, wanted.find('.')) != kind.name) continue;
     for (const auto& command : kind.make_entity()->commands()) {
       commands.append(" ").append(command.name);
-      if (wanted.substr(wanted.find('.') + 1) == command.name)
+      if (wanted == std::string{kind.name}.append(".").append(command.name))
         return live_fault{.kind = kind.prefix.packed,
-                          .command = std::string{command.name},
+                          .message = wanted,
                           .times = body.times.value_or(1).value,
                           .delay_ms = milliseconds{body.delay_ms ? body.delay_ms->value : 0},
                           .duration_ms = milliseconds{body.duration_ms.value_or(60'000).value}};
@@ -46,6 +46,7 @@ handler_result send_fault_to_partitions(request_context& context, std::string bo
   for (auto& response : responses) {
     CO_TRY(report, unpack_answer<live_fault_report>(std::move(response)));
     status.hits += report.hits;
+    if (!report.message.empty()) status.message = report.message;
     status.left_ms = std::max(status.left_ms, report.left_ms.count());
   }
   co_return json_response(200, status);

@@ -19,10 +19,11 @@ RESALEHUB_DESCRIBE(fault_body, message, delay_ms, times, duration_ms)
 
 struct fault_status {
   bool is_enabled = false;
+  std::optional<std::string> message = {};  ///< of the latest fault
   std::int64_t hits = 0;
   std::int64_t left_ms = 0;
 };
-RESALEHUB_DESCRIBE(fault_status, is_enabled, hits, left_ms)
+RESALEHUB_DESCRIBE(fault_status, is_enabled, message, hits, left_ms)
 
 struct actor_recovery {
   std::uint64_t version_before = 0;

@@ -36,10 +36,10 @@ def test_three_nodes_count_and_keep_their_counts(tmp_path):
             return json.load(response)
         return None
 
-    with running(tmp_path, port):
+    with running(tmp_path / "new", port):
         for name in "apples", "apples", "pears":
             assert wait_until(lambda name=name: post(name), name, 60, 0.1) == {"count": 1}
-    with running(tmp_path, port):
+    with running(tmp_path / "new", port):
         wait_for_count("total", 2)
 
 

@@ -54,7 +54,7 @@ def test_dropped_and_delayed_commands_take_effect_once(start_node):
     buyer.buy(listing)
     wait_for(lambda: hits(node), 1)
     assert balance(seller) == (4050, 0, 0)
-    assert "no fault is active" in ctl(node, "fault", "end")
+    assert "no fault is active; hits of balance.book: 1" in ctl(node, "fault", "end")
     wait_for(lambda: balance(seller), (8100, 0, 0))
 
 

@@ -34,7 +34,7 @@ std::string to_text(const message_selector& message) {
   if (filter.times == INT_MAX) out += " and all later ones";
   else if (filter.times > 1) out += " and " + std::to_string(filter.times - 1) + " more";
   if (!filter.to_entity.is_none()) out += " to " + to_text(filter.to_entity);
-  if (filter.to_kind != kind_prefix{}) out += " to any " + filter.to_kind.text() + "_";
+  if (filter.to_kind != kind_prefix{}) out += " to ids with the prefix " + filter.to_kind.text();
   if (filter.from_machine != 0) out += " from machine " + std::to_string(filter.from_machine);
   if (filter.to_machine != 0) out += " to machine " + std::to_string(filter.to_machine);
   return out;

@@ -35,7 +35,7 @@ std::string describe_cells(const std::vector<explored_cell>& cells) {
 
 struct story_run {
   std::string failure;
-  bool has_hit_all = false;
+  std::vector<explored_cell> missed;
   std::vector<message_record> messages;
   std::set<entity_id> suspects;  ///< the entities that `verify` names
 };
@@ -43,9 +43,12 @@ struct story_run {
 /// Keeps the messages to the suspects, and to both ends of a message that was hit or waits.
 std::vector<message_record> relevant_messages(story_run run) {
   for (const auto& one : run.messages)
-    if (one.what != message_record::fate::decided) run.suspects.insert({one.from, one.to});
+    if (one.what == message_record::fate::hit || one.what == message_record::fate::waiting)
+      run.suspects.insert({one.from, one.to});
   if (!run.suspects.empty())
-    std::erase_if(run.messages, [&](const auto& one) { return !run.suspects.contains(one.to); });
+    std::erase_if(run.messages, [&](const auto& one) {
+      return !one.to.is_none() && !run.suspects.contains(one.to);
+    });
   return std::move(run.messages);
 }
 
@@ -75,8 +78,12 @@ class explorer {
     std::vector<explored_cell> cells;
     std::map<std::string, int> counts;
     for (const auto& one : messages) {
+      if (one.what != message_record::fate::decided) continue;
       examples_.emplace(one.name(), one);
       const auto nth = ++counts[one.name()];
+      const auto caller = kind_of_caller(one.from);
+      if (caller != caller_kind::entity && caller != caller_kind::runtime)
+        of_clients_.insert(one.name());
       for (const auto& fault : explored_faults())
         if (explored_cell cell{one.name(), nth, fault}; !how_.selects || how_.selects(cell))
           cells.push_back(std::move(cell));
@@ -85,9 +92,13 @@ class explorer {
   }
 
   bool try_faults(const std::vector<explored_cell>& cells) {
-    const auto outcome = run(cells);
-    auto& list = outcome.has_hit_all ? found_.hit : found_.not_hit;
-    list.insert(list.end(), cells.begin(), cells.end());
+    auto outcome = run(cells);
+    for (const auto& cell : cells) {
+      if (std::ranges::count(outcome.missed, cell) == 0) found_.hit.push_back(cell);
+      else if (cell.fault.starts_with("doubled") && of_clients_.contains(cell.message))
+        found_.not_hit.push_back(cell);
+      else outcome.failure += describe_cells({cell}) + " has hit nothing\n";
+    }
     return outcome.failure.empty() || fail_with(cells, outcome);
   }
 
@@ -96,17 +107,23 @@ class explorer {
   void try_pairs() {
     const auto& cells = found_.hit;
     random_stream random{how_.market.seed, "pairs"};
+    std::set<std::vector<explored_cell>> tried;
     for (int n = 0; n < how_.pairs && cells.size() > 1 && found_; ++n) {
       const auto first = random.below(cells.size() - 1);
       const auto reach = std::min(cells.size() - 1 - first, 5 * faults_by_name().size());
       const std::vector pair{cells[first], cells[first + 1 + random.below(reach)]};
-      if (const auto outcome = run(pair); !outcome.failure.empty()) fail_with(pair, outcome);
+      if (!tried.insert(pair).second) continue;
+      const auto outcome = run(pair);
+      if (!outcome.failure.empty()) fail_with(pair, outcome);
+      if (outcome.missed.empty()) ++found_.pairs_hit;
     }
   }
 
   actor_fault fault_of(const explored_cell& cell) const {
-    if (!examples_.contains(cell.message) || !faults_by_name().contains(cell.fault))
-      throw cluster_failure("the story has no cell " + describe_cells({cell}));
+    if (!faults_by_name().contains(cell.fault))
+      throw cluster_failure(cell.fault + " is none of the faults " + to_json(explored_faults()));
+    if (!examples_.contains(cell.message) || cell.nth < 1)
+      throw cluster_failure("the story has no message " + describe_cells({cell}));
     const auto& example = examples_.at(cell.message);
     auto fault = faults_by_name().at(cell.fault);
     fault.message = {.type = example.type, .filter = {.nth = cell.nth, .to_kind = example.to.kind}};
@@ -119,7 +136,7 @@ class explorer {
     story_run outcome;
     try {
       tell_(market);
-    } catch (const cluster_failure& why) {
+    } catch (const std::exception& why) {
       outcome.failure = std::string{why.what()} + "\n";
     }
     try {
@@ -127,7 +144,11 @@ class explorer {
     } catch (const cluster_failure& why) {
       if (outcome.failure.empty()) outcome.failure = std::string{why.what()} + "\n";
     }
-    outcome.has_hit_all = market.all_faults_happened();
+    for (std::size_t n = 0; n < cells.size(); ++n)
+      if (!market.faults().has_hit(n)) outcome.missed.push_back(cells[n]);
+    if (cells.empty() && outcome.failure.empty() && !market.all_faults_happened())
+      outcome.failure =
+          "a fault of the story itself has not happened; " + market.fault_report() + "\n";
     outcome.messages = market.messages();
     return outcome;
   }
@@ -168,6 +189,7 @@ class explorer {
   const explore_options& how_;
   std::map<std::string, message_record> examples_;  ///< by their names
   std::string ledger_;                              ///< of the first run
+  std::set<std::string> of_clients_;                ///< the messages that handlers may have sent
   exploration found_;
 };
 
@@ -185,12 +207,13 @@ std::ostream& operator<<(std::ostream& out, const exploration& found) {
   for (const auto& cell : found.hit) ++rows[cell.message].first;
   for (const auto& cell : found.not_hit) rows[cell.message].second.insert(cell.fault);
   for (const auto& [message, row] : rows) {
-    out << message << ": " << row.first << " hit" << (row.second.empty() ? "" : "; not always by");
+    out << message << ": " << row.first << " hit"
+        << (row.second.empty() ? "" : "; without a key it cannot be");
     for (const auto& fault : row.second) out << ' ' << fault;
     out << '\n';
   }
-  return out << found.hit.size() << " faults hit and passed, " << found.not_hit.size()
-             << " hit nothing";
+  return out << "passed faults: " << found.hit.size() << ", passed pairs: " << found.pairs_hit
+             << ", faults that cannot hit: " << found.not_hit.size();
 }
 
 exploration explore(const story& tell, const explore_options& how) {

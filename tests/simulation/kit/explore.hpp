@@ -33,7 +33,8 @@ struct explore_options {
 
 struct exploration {
   std::vector<explored_cell> hit;
-  std::vector<explored_cell> not_hit;
+  std::vector<explored_cell> not_hit;  ///< they would double a client's command without a key
+  int pairs_hit = 0;                   ///< the runs in which both faults of a pair hit
   std::vector<explored_cell> failing_faults;  ///< none of them can be left out
   std::string failure;                        ///< the seed, the faults and the cause
   std::string diagram;                        ///< as text, with the path of its picture
@@ -42,7 +43,7 @@ struct exploration {
   friend std::ostream& operator<<(std::ostream& out, const exploration& found);
 };
 
-/// Stops at the first failure.
+/// Stops at the first failure. A fault that should hit and does not is one, too.
 exploration explore(const story& tell, const explore_options& how = {});
 
 }  // namespace resalehub::simulation

@@ -90,6 +90,7 @@ machine_number interposer::machine_of(node_number node) const {
 std::string interposer::find_obstacle(const actor_fault& fault) const {
   const auto& filter = fault.message.filter;
   if (filter.times < 1) return "`times` must be at least 1";
+  if (fault.delay.count() < 0) return "the delay is negative";
   if (std::max(filter.from_machine, filter.to_machine) > cluster_->machines())
     return "the cluster has no such machine";
   if (fault.message.kind == message_kind::between_nodes) return {};
@@ -133,13 +134,29 @@ bool interposer::is_blocking() const {
 }
 
 void interposer::send_later(const actor_fault& fault, std::function<void()> send) {
+  const bool is_late_copy = fault.action == fault_action::duplicate && fault.delay.count() > 0;
+  if (is_late_copy) {
+    ++late_copies_;
+    const auto hit = fault.message.kind == message_kind::to_entity ? std::optional{messages_.back()}
+                                                                   : std::nullopt;
+    send = [this, hit, send] {
+      --late_copies_;
+      if (hit) {
+        auto arrival = make_record(hit->from, hit->to, hit->type);
+        arrival.what = message_record::fate::noted;
+        arrival.outcome = "the copy arrives";
+        add_record(std::move(arrival));
+      }
+      send();
+    };
+  }
   if (fault.delay == until_released) {
     const auto holder =
         std::ranges::find_if(faults_, [&](const auto& one) { return &one.fault == &fault; });
     return holder->parked.push_back(std::move(send));
   }
   const auto wait = std::max<virtual_ns>(fault.delay.count() * millisecond_ns, microsecond_ns);
-  busy_until_ = std::max(busy_until_, cluster_->time().now() + wait);
+  if (!is_late_copy) busy_until_ = std::max(busy_until_, cluster_->time().now() + wait);
   cluster_->time().after(wait, std::move(send));
 }
 
@@ -203,6 +220,7 @@ std::vector<std::string> interposer::pending() const {
   std::vector<std::string> out;
   for (const auto& one : faults_)
     if (one.hits == 0) out.push_back(to_text(one.fault));
+  if (late_copies_ > 0) out.emplace_back("a late copy of a message arrives");
   for (const auto& [machine, one] : exceptions_)
     out.push_back("on machine " + std::to_string(machine) + ": " + one.why);
   for (const auto& machine : end_after_commit_)

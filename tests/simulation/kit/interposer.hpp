@@ -84,6 +84,8 @@ class interposer : public request_gate, private decision_listener {
   static constexpr std::size_t recorded_messages_max = 4096;
   message_record make_record(const entity_id& from, const entity_id& to,
                              std::string_view type) const;
+  void add_record(message_record record);
+  bool has_hit(std::size_t fault) const { return faults_.at(fault).hits > 0; }
   /// Returns true while a fault keeps messages back for a time that the test chooses.
   bool is_blocking() const;
   /// The time of the latest decision, or at which a delayed or dropped message goes on.
@@ -154,7 +156,6 @@ class interposer : public request_gate, private decision_listener {
   void on_decision(const entity_id& who, std::string_view type, stage at) override;
   void on_decided(const context& ctx, std::string_view type,
                   const result<packed_decision>& made) override;
-  void add_record(message_record record);
   void record_hit(const actor_fault& fault, const entity_id& from, const entity_id& to,
                   std::string_view type);
   bool selects(const message_selector& message, const entity_id& receiver) const;
@@ -182,6 +183,7 @@ class interposer : public request_gate, private decision_listener {
   std::vector<std::string> happened_;
   std::deque<message_record> messages_;
   virtual_ns busy_until_ = 0;
+  int late_copies_ = 0;  ///< that have not arrived yet
 
   // Injected faults.
   std::deque<injected_fault> faults_;

@@ -53,6 +53,7 @@ std::string draw_text(const std::vector<message_record>& messages) {
 /// All texts consist of names from the source code, so none needs escaping.
 std::string draw_svg(const std::vector<message_record>& messages) {
   constexpr std::size_t line_gap = 150, row_gap = 34, letter_width = 8;
+  constexpr std::array colours{"#222", "#c00", "#c00", "#06c"};  // by `fate`
   lifelines lines{messages};
   const auto x_of = [](std::size_t line) { return 110 + line * line_gap; };
   const auto height = (messages.size() + 2) * row_gap;
@@ -68,7 +69,7 @@ std::string draw_svg(const std::vector<message_record>& messages) {
     const auto from = x_of(lines.find_or_add(one.from, one.sender));
     const auto to = x_of(lines.find_or_add(one.to, one.receiver));
     const auto left = std::min(from, to) + 6;
-    const auto* colour = one.what == message_record::fate::decided ? "#222" : "#c00";
+    const auto* colour = colours.at(static_cast<std::size_t>(one.what));
     width = std::max(width, left + label_of(one).size() * letter_width);
     body << "<text x='80' y='" << y << "' text-anchor='end' fill='#666'>" << one.at_ms
          << " ms</text>"

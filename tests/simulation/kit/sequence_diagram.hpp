@@ -10,7 +10,7 @@
 namespace resalehub::simulation {
 
 struct message_record {
-  enum class fate : std::uint8_t { decided, hit, waiting };
+  enum class fate : std::uint8_t { decided, hit, waiting, noted };
 
   fate what = fate::decided;
   std::int64_t at_ms = 0;  ///< the simulation's time, which no jump of a clock changes

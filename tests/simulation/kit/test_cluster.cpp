@@ -11,6 +11,8 @@ namespace resalehub::simulation {
 namespace {
 
 run_options options_of(const cluster_options& options) {
+  if (options.machines == 0 || options.partitions == 0)
+    throw cluster_failure("a cluster needs a machine and a partition");
   run_options out;
   out.seed = options.seed;
   out.machines = options.machines;
@@ -268,6 +270,7 @@ void test_cluster::disconnect(machine_set some, machine_set others, milliseconds
 }
 
 void test_cluster::end_faults() {
+  start_cluster();
   interposer_.remove_pending();
   cluster_->end_faults();
 }

@@ -170,14 +170,22 @@ bool test_market::is_at_rest() {
 
 void test_market::come_to_rest() {
   run_until(
-      "the market is at rest", [this] { return faults().is_blocking() || is_at_rest(); },
-      story_step_max);
+      "the market comes to rest in five minutes",
+      [this] { return faults().is_blocking() || is_at_rest(); }, story_step_max);
   if (faults().is_blocking()) run_for(1s);
 }
 
 /// A late copy arrives first, because no real one outlives the idempotency record of its original.
 void test_market::skip(milliseconds time) {
+  if (time < 0s) fail("skip cannot go back; move_clock can");
   if (faults().release_copies()) come_to_rest();
+  if (time > 0s)
+    faults().add_record({.what = message_record::fate::noted,
+                         .at_ms = cluster().time().now() / millisecond_ns,
+                         .sender = "clock",
+                         .receiver = "clock",
+                         .type = "skip",
+                         .outcome = std::to_string(time / 1s) + " s"});
   for (machine_number machine = 1; machine <= cluster().machines(); ++machine)
     cluster().at(machine).clock->jump(time);
   run_for(1s);

@@ -78,5 +78,32 @@ TEST_CASE("a kind that was down catches up") {
   CHECK(count_decided(market, "balance.book") == 1);
 }
 
+TEST_CASE("a late copy has happened only when it has arrived") {
+  test_market market;
+  market.inject(duplicate_late(message<balance::book>(), 5s));
+  small_shop{market}.buy();
+  CHECK_FALSE(market.all_faults_happened());
+  market.run_for(6s);
+  CHECK(market.all_faults_happened());
+  CHECK_THAT(draw_text(market.messages()), Catch::Contains("book: the copy arrives"));
+  CHECK(count_decided(market, "balance.book") == 1);
+}
+
+TEST_CASE("explore fails if it has not tested what it names") {
+  const auto failure_of = [](const story& prelude) {
+    const auto tell = [&](test_market& market) {
+      prelude(market);
+      market.sign_up("buyer");
+    };
+    return explore(tell, {.prints = false}).failure;
+  };
+  CHECK_THAT(failure_of([](auto& market) { market.end_faults(); }),
+             Catch::Contains("has hit nothing"));
+  CHECK_THAT(failure_of([](auto& market) { market.inject(drop(message<balance::book>())); }),
+             Catch::Contains("has not happened: book"));
+  CHECK_THAT(failure_of([](auto&) { throw std::out_of_range("no item"); }),
+             Catch::Contains("seed 1") && Catch::Contains("no item"));
+}
+
 }  // namespace
 }  // namespace resalehub::simulation

@@ -74,7 +74,7 @@ TEST_CASE("the market's stories survive faults on every type of message") {
   std::cout << hit << " cells hit, " << not_hit << " not\n";
   REQUIRE(hit > 0);
   if (!only.empty()) return;
-  CHECK(not_hit * 20 <= hit + not_hit);
+  if (depth != "sample") CHECK(not_hit * 20 <= hit + not_hit);  // a sample is too small for that
   CHECK(missed == messages_without_story());
 }
 
