@@ -118,7 +118,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   set(protocols actors/accounts/user/user.hpp actors/catalog/listing/listing.hpp actors/money/ledger.hpp)
   set(rules_headers
     actors/entity/typed_entity.hpp ${protocols} actors/money/balance.hpp actors/money/payment.hpp)
-  share_header("${rules_headers}" resalehub_actors resalehub_placement)
+  share_header("${rules_headers}" resalehub_actors)
   share_header("gateway/routing/route_templates.hpp;actors/market/active_settings.hpp;${protocols}"
     resalehub_gateway resalehub_drivers resalehub_commands resalehub)
 endif()

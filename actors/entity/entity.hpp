@@ -19,7 +19,7 @@
 ///   void add_feed_events(const state&, const event&, feed_writer&);  // optional: see feed.hpp
 ///   std::vector<user_id> data_owners(const state&);  // optional: see personal_data.hpp
 ///
-/// and RESALEHUB_ENTITY_KIND in its source (entity_kind.hpp, actors/entity_kinds.inc).
+/// and RESALEHUB_ENTITY_KIND in its source (entity_kind.hpp, actors/modules/module.hpp).
 ///
 /// The cluster's controller and the entities of fault-injection tests need no protocol. They
 /// declare `command` and `query` as variants and reply with bytes: `ask` returns an `answer`, and
@@ -245,15 +245,13 @@ std::string pack_command(const std::variant<Commands...>& command) {
 /// Like `send_to`, for a receiver whose kind is known only at run time. All `Ids` must take the
 /// command.
 template <class... Ids, class Command>
-requires(sizeof...(Ids) > 0 && (takes_command<Ids, Command> && ...)) send
-    send_to_one_of(const entity_id& receiver, const Command& command, std::string tag = {}) {
+send send_to_one_of(const entity_id& receiver, const Command& command,
+                    std::string tag = {}) requires sendable_to<Command, Ids...> {
   return {.to = receiver, .command = pack_command(command), .tag = std::move(tag)};
 }
 /// Compiles only if the receiver's protocol has the command. Include the receiver's header.
-template <std::uint32_t Prefix, class Command>
-requires takes_command<id<Prefix>, Command> send send_to(const id<Prefix>& receiver,
-                                                         const Command& command,
-                                                         std::string tag = {}) {
+template <std::uint32_t Prefix, sendable_to<id<Prefix>> Command>
+send send_to(const id<Prefix>& receiver, const Command& command, std::string tag = {}) {
   return send_to_one_of<id<Prefix>>(receiver, command, std::move(tag));
 }
 /// Returns the receiver's refusal, or its reply with the type that its protocol names.

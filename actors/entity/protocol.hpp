@@ -130,6 +130,9 @@ template <class Id, class... Commands>
 inline constexpr bool takes_command<Id, std::variant<Commands...>> = (takes_command<Id, Commands> &&
                                                                       ...);
 
+template <class Command, class... Ids>
+concept sendable_to = sizeof...(Ids) > 0 && (takes_command<Ids, Command> && ...);
+
 }  // namespace resalehub
 
 /// Declares `protocol`, the variants `command` and `query`, and the rules `decide`, `apply` and

@@ -121,8 +121,7 @@ class entity_host {
   bool is_drained() const;
   void stop_draining() { draining_ = false; }
 
-  // -- splits and merges: for cluster/node/moves/slot_sender.hpp and slot_receiver.hpp
-  // ------------------
+  // -- splits and merges: for cluster/node/moves/ -------------------------------------------------
   /// The caller passes only requests and scans for slots that the host serves.
   served_slots& slots() { return slots_; }
   const decision_batches& batches() const { return batches_; }
