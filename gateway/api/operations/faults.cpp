@@ -73,10 +73,10 @@ task<result<answer>> load_actor(request_context& context, const entity_id& id) {
 }
 
 handler_result kill_actor(request_context& context) {
-  CO_TRY_VOID(require_faults(context));
   const auto id = entity_id_from_text(context.path_parameters.at(0));
   if (!id) co_return problem{code::not_found, "This is not the id of an entity."};
   CO_TRY(before, co_await load_actor(context, *id));
+  CO_TRY_VOID(require_faults(context));
   const auto& clock = context.services().ports.clock;
   const auto killed_us = clock.monotonic_us();
   auto request = context.make_request(*id, request_mode::fault, {});
