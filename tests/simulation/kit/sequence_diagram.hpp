@@ -1,6 +1,6 @@
 #pragma once
-/// What happened between the entities of a test cluster, as a list and as a picture. Values and
-/// pure functions, any thread.
+/// Records and draws the messages between the entities of a test cluster. Values and pure
+/// functions, any thread.
 
 #include <string>
 #include <vector>
