@@ -41,6 +41,7 @@ add_library(resalehub_cluster STATIC
   network/node_messages.cpp
   node/controller_actor.cpp
   node/format_gate.cpp
+  node/forwarding_actor.cpp
   node/health/file_check.cpp
   node/health/other_clusters.cpp
   node/health/outage_watch.cpp
@@ -57,6 +58,7 @@ add_library(resalehub_cluster STATIC
   node/partition_actor.cpp
   node/partition_backup.cpp
   node/partition_sizes.cpp
+  node/peer_intake.cpp
   node/peer_router_actor.cpp
   node/replica_age.cpp
   node/request_forwarder.cpp

@@ -18,6 +18,7 @@ namespace {
 constexpr int cores_max = 4096;  ///< the upper bound of node.cores
 /// The workers share one queue, and the search threads one index, so more would mostly wait.
 constexpr int chosen_threads_max = 32;
+constexpr int shards_max = 8;
 
 /// A line of /proc/self/mountinfo that mounts control groups with processor quotas.
 struct group_mount {
@@ -135,7 +136,8 @@ thread_counts thread_counts_of(const options& set) {
   return {.cores = cores,
           .workers = choose(set.cluster_workers, has_replicas ? cores / 2 : cores / 8),
           .loops = choose(set.http_threads, has_clients ? cores_of_loops : 1),
-          .search_threads = choose(set.search_threads, has_replicas ? cores / 4 : 1)};
+          .search_threads = choose(set.search_threads, has_replicas ? cores / 4 : 1),
+          .shards = std::clamp(cores / 4, 1, shards_max)};
 }
 
 }  // namespace resalehub

@@ -16,6 +16,7 @@ struct thread_counts {
   int workers;         ///< cluster.workers
   int loops;           ///< http.threads
   int search_threads;  ///< search.threads
+  int shards;          ///< of each: threads of the links, forwarding actors, and appliers
 };
 
 /// Returns the content of the file at an absolute path, or an empty text if it cannot be read.

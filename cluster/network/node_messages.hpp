@@ -1,6 +1,6 @@
 #pragma once
 /// All messages that the nodes of a cluster send to each other. Each is one alternative of
-/// `node_message`; `message_sender` encodes it, and the receiving node's `peer_router_actor` passes
+/// `node_message`; `message_sender` encodes it, and the receiving node's `peer_intake` passes
 /// it to the actor that handles it.
 ///
 /// Nodes of neighbouring versions understand each other: a message is encoded with its field names,

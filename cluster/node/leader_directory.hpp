@@ -1,7 +1,7 @@
 #pragma once
 /// Records which node leads which partition, as far as this node knows. A partition's leader may
 /// change at any time.
-/// peer_router_actor owns the directory.
+/// The peer router and each forwarding actor have their own.
 
 #include <vector>
 
@@ -40,6 +40,9 @@ class leader_directory {
   /// answered that it does not lead.
   void clear_leader(keys::partition_number partition, node_number node) {
     if (partition < known_.size() && known_[partition].node == node) known_[partition].node = 0;
+  }
+  void clear_node(node_number node) {
+    for (const auto& one : known_) clear_leader(one.partition, node);
   }
 
  private:

@@ -9,6 +9,7 @@
 #include "base/encoding/message_pack.hpp"
 #include "cluster/node/controller_actor.hpp"
 #include "cluster/node/format_gate.hpp"
+#include "cluster/node/forwarding_actor.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/node/partition_actor.hpp"
@@ -106,6 +107,8 @@ void node_actors::start() {
   context_.spawn_missing_partitions(*context_.map.current());
   context_.controller = system.spawn<controller_actor, caf::lazy_init>(context_);
   context_.peer_router = system.spawn<peer_router_actor, caf::lazy_init>(context_);
+  for (std::size_t n = 0; n < context_.forwarders.size(); ++n)
+    context_.forwarders[n].actor = system.spawn<forwarding_actor, caf::lazy_init>(context_, n);
   for (const auto& partition : context_.partitions) caf::anon_send(partition, partition_flush{});
   caf::anon_send(context_.peer_router, peer_router_tick{});
 }
@@ -133,6 +136,8 @@ void node_actors::end_actors(stop_mode mode) {
   if (context_.controller) caf::anon_send_exit(context_.controller, reason);
   for (const auto& partition : context_.partitions) caf::anon_send_exit(partition, reason);
   if (context_.peer_router) caf::anon_send_exit(context_.peer_router, reason);
+  for (const auto& one : context_.forwarders)
+    if (one.actor) caf::anon_send_exit(one.actor, reason);
 }
 
 void node_actors::stop() {
@@ -197,15 +202,15 @@ node_actors::queue_lengths node_actors::partition_queue_lengths() const {
 // -- requests -------------------------------------------------------------------------------------
 
 /// Every request to an entity starts here. It goes directly to its partition's actor if this node
-/// leads the partition (continues in partition_actor::accept), otherwise to the peer router
-/// (peer_router_actor.cpp), which forwards it to the leader's node.
+/// leads the partition (continues in partition_actor::accept), otherwise to a forwarding actor,
+/// which sends it to the leader's node.
 void node_actors::send(request_envelope request) {
   if (auto refusal = check_request_format(request, context_.cluster_format, context_.ports.kinds))
     return refuse(request, *std::move(refusal));
   const auto partition = context_.map.partition_of(request);
   if (context_.leads[partition].load(std::memory_order_relaxed))
     context_.send_to_partition(std::move(request));
-  else context_.send_to_peer_router(std::move(request));
+  else context_.send_to_forwarder(std::move(request));
 }
 
 void node_actors::list(scan request) {
@@ -215,7 +220,7 @@ void node_actors::list(scan request) {
       request.is_linearizable() &&
       context_.leads[context_.map.partition_of(request)].load(std::memory_order_relaxed);
   if (here) context_.send_to_partition(std::move(request));
-  else context_.send_to_peer_router(std::move(request));
+  else context_.send_to_forwarder(std::move(request));
 }
 
 void node_actors::request_cluster_status(cluster_status_callback callback) {
@@ -230,17 +235,17 @@ void node_actors::send_replica_command(node_number leader, replica_command comma
 // -- other nodes ----------------------------------------------------------------------------------
 
 void node_actors::on_connected(node_number from, std::uint64_t) {
+  intake_.add_peer(from);
   caf::anon_send(context_.peer_router, peer_connected{from});
 }
 
 void node_actors::on_disconnected(node_number from) {
+  context_.send_to_forwarders(peer_disconnected{from});
   caf::anon_send(context_.peer_router, peer_disconnected{from});
 }
 
-/// Passes a message of another node to the peer router, which handles it in
-/// peer_router_actor.cpp.
 void node_actors::on_message(node_number from, std::uint64_t, std::string message) {
-  caf::anon_send(context_.peer_router, peer_message{.node = from, .bytes = std::move(message)});
+  intake_.receive(from, message);
 }
 
 /// Handles the request of a node that wants to join the cluster and waits in `join_cluster`

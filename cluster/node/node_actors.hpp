@@ -11,6 +11,7 @@
 #include "cluster/network/links.hpp"
 #include "cluster/node/cluster_admin.hpp"
 #include "cluster/node/node_context.hpp"
+#include "cluster/node/peer_intake.hpp"
 
 namespace resalehub {
 
@@ -85,6 +86,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   queue_lengths partition_queue_lengths() const;
 
   node_context context_;
+  peer_intake intake_{context_};
   computed_gauge requests_queued_{context_.counters.all, "resalehub_entity_requests_queued",
                                   "Requests that wait in the mailboxes of partitions.",
                                   [this] { return partition_queue_lengths().total; }};
@@ -96,7 +98,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
                                [this] { return context_.list_queue.load(); }};
   computed_gauge forwards_queued_{context_.counters.all, "resalehub_forwarded_requests_queued",
                                   "Requests for partitions on other nodes that wait.",
-                                  [this] { return context_.peer_router_queue.load(); }};
+                                  [this] { return context_.forwarding_queue.load(); }};
   computed_gauges peers_up_{
       context_.counters.all, "resalehub_peer_up",
       "1 if this node is connected to that node, else 0.", "peer", [this] {

@@ -211,12 +211,14 @@ void node_context::send_to_partition(scan request) {
                  std::move(request));
 }
 
-void node_context::send_to_peer_router(request_envelope request) {
-  send_or_refuse(peer_router, peer_router_queue, limits.pending_requests_max, std::move(request));
+void node_context::send_to_forwarder(request_envelope request) {
+  const auto& to = forwarder(request);
+  send_or_refuse(to, forwarding_queue, limits.pending_requests_max, std::move(request));
 }
 
-void node_context::send_to_peer_router(scan request) {
-  send_or_refuse(peer_router, peer_router_queue, limits.pending_requests_max, std::move(request));
+void node_context::send_to_forwarder(scan request) {
+  const auto& to = forwarder(request);
+  send_or_refuse(to, forwarding_queue, limits.pending_requests_max, std::move(request));
 }
 
 /// Waits for the applier first, so that the list or search has every change that this node has

@@ -7,6 +7,7 @@
 #include <atomic>
 #include <caf/actor.hpp>
 #include <caf/fwd.hpp>
+#include <caf/send.hpp>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -95,6 +96,11 @@ class partition_actor_list {
   std::atomic<std::size_t> size_{0};
 };
 
+struct forwarder_handle {
+  caf::actor actor;
+  std::atomic<bool> needs_ticks{false};
+};
+
 struct node_context {
   node_context(const node_actors_options& given_options, const node_actors_ports& given_ports,
                entity_router& entities);
@@ -115,14 +121,27 @@ struct node_context {
   /// Sends a request to its partition's actor, which handles it in partition_actor::accept.
   void send_to_partition(request_envelope request);
   void send_to_partition(scan request);
-  /// Sends a request for a partition that this node does not lead. The peer_router_actor forwards
-  /// it.
-  void send_to_peer_router(request_envelope request);
-  void send_to_peer_router(scan request);
+  /// Sends a request for a partition that this node does not lead.
+  void send_to_forwarder(request_envelope request);
+  void send_to_forwarder(scan request);
+  /// Returns one of the forwarding actors; the same one for the same number.
+  const caf::actor& forwarder(std::uint64_t any) const {
+    return forwarders[any % forwarders.size()].actor;
+  }
+  const caf::actor& forwarder(const request_envelope& request) const {
+    return forwarder(request.to.slot);
+  }
+  const caf::actor& forwarder(const scan& request) const { return forwarder(request.ticket); }
+  void send_to_forwarders(const auto& message) const {
+    for (const auto& one : forwarders) caf::anon_send(one.actor, message);
+  }
   /// Lists rows of this node's own replicas (local_list.hpp), or searches them.
   void list_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink);
 
   bool is_index_built() const { return !search_index || search_index->is_built(); }
+  bool answers_stale_reads(keys::partition_number partition) const {
+    return ages.age_of(partition) && is_index_built();
+  }
   format_report own_format_report() const;
   void report_damage(const std::string& sentence);
   /// Returns true if the node is damaged, and each of its replicas has two other voters, all of
@@ -161,7 +180,7 @@ struct node_context {
 
   std::vector<queue_length> partition_queues;
   queue_length list_queue{0};
-  queue_length peer_router_queue{0};
+  queue_length forwarding_queue{0};
   std::atomic<bool> is_tick_queued{false};  ///< a tick waits in the mailbox of the peer router
   /// For each partition: true if this node leads the partition and accepts its requests.
   std::vector<std::atomic<bool>> leads;
@@ -180,6 +199,7 @@ struct node_context {
 
   partition_actor_list partitions{partitions_max};
   caf::actor peer_router;
+  std::vector<forwarder_handle> forwarders{options.forwarders};
   caf::actor controller;
   std::unique_ptr<local_index> search_index;
   std::unique_ptr<state_reader> search_worker;

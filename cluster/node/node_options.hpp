@@ -40,7 +40,8 @@ struct node_actors_options {
   milliseconds format_delay;
   placement::placement_options placement;
   placement::resizing_options resizing;
-  std::uint32_t workers;  ///< as in `node_options`; the controller counts them
+  std::uint32_t workers;     ///< as in `node_options`; the controller counts them
+  std::uint32_t forwarders;  ///< see forwarding_actor.hpp
   /// Limit on the age of reads from the nearest replica; 0 if only leaders answer.
   milliseconds read_age_max;
 

@@ -56,6 +56,7 @@ node_actors_options actors_options_of(const options& set) {
                    .split_requests_per_s = set.cluster_split_requests_per_s,
                    .split_bytes = set.cluster_split_bytes},
       .workers = static_cast<std::uint32_t>(thread_counts_of(set).workers),
+      .forwarders = static_cast<std::uint32_t>(thread_counts_of(set).shards),
       .read_age_max = set.cluster_homes->empty() ? milliseconds{0} : *set.cluster_read_age_max_ms,
       .limits = host_limits_of(set),
       .entities_memory_bytes = set.entities_memory_bytes,

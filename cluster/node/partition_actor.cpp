@@ -18,6 +18,13 @@ problem partition_overloaded_problem() {
   return {code::overloaded, "this partition has too much work"};
 }
 
+/// Skips the limit of the queue, because the request has passed one already.
+void return_to_forwarder(node_context& node, auto request) {
+  ++node.forwarding_queue;
+  const auto& to = node.forwarder(request);
+  caf::anon_send(to, std::move(request));
+}
+
 replica_options replica_options_of(const node_actors_options& all, keys::partition_number number,
                                    const std::vector<node_number>& founders) {
   return {.partition = number,
@@ -113,8 +120,7 @@ caf::behavior partition_actor::make_behavior() {
   return own.or_else(raft_behavior());
 }
 
-/// Handles messages of other nodes, which peer_router_actor passes on, and of this node's other
-/// actors.
+/// Handles messages of other nodes and of this node's other actors.
 caf::message_handler partition_actor::raft_behavior() {
   return {[this](raft_message_batch& batch) {
             if (!accepts_raft_messages()) return;
@@ -175,7 +181,7 @@ void partition_actor::start_next_wave() {
 
 /// If this node leads the partition, the entity host decides the request
 /// (entity_host::accept_request). While this node takes over or hands over the leadership, the
-/// request waits. Otherwise it goes to the peer router, which knows the leader.
+/// request waits. Otherwise it goes to a forwarding actor, which knows the leader.
 void partition_actor::accept(request_envelope request) {
   if (request.mode == request_mode::progress && replica_.is_leader())
     return request.sink->deliver(
@@ -193,8 +199,7 @@ void partition_actor::accept(request_envelope request) {
       host_.accept_request(std::move(request));
     else wait_for_switch(std::move(request), switching_requests_);
   } else if (!replica_.is_leader()) {
-    ++node_.peer_router_queue;  // skip the queue limit: the request has passed one already
-    caf::anon_send(node_.peer_router, std::move(request));
+    return_to_forwarder(node_, std::move(request));
   } else if (may_hold(held_requests_.size())) {
     held_requests_.push_back(std::move(request));
   } else {
@@ -214,8 +219,7 @@ void partition_actor::accept(scan request) {
     else if (request.partition && request.from_node != 0) refuse(request, slots_moved_problem());
     else wait_for_switch(std::move(request), switching_scans_);
   } else if (!replica_.is_leader()) {
-    ++node_.peer_router_queue;
-    caf::anon_send(node_.peer_router, std::move(request));
+    return_to_forwarder(node_, std::move(request));
   } else if (may_hold(held_scans_.size())) {
     held_scans_.push_back(std::move(request));
   } else {
@@ -241,8 +245,7 @@ void partition_actor::process_queued_requests() {
 template <class Request>
 void partition_actor::wait_for_switch(Request request, std::vector<Request>& waiting) {
   if (node_.map.partition_of(request) != number_) {
-    ++node_.peer_router_queue;
-    caf::anon_send(node_.peer_router, std::move(request));
+    return_to_forwarder(node_, std::move(request));
   } else if (request.deadline <= node_.ports.clock->steady_now()) {
     refuse(request, {code::deadline_exceeded, "the split or merge did not finish in time"});
   } else if (waiting.size() < node_.limits.pending_requests_max) {
@@ -451,6 +454,7 @@ void partition_actor::on_stopped_leading(const problem& why) {
 
 void partition_actor::on_leader_changed(const leader_hint& now) {
   age_.on_leader_changed();
+  node_.send_to_forwarders(now);
   caf::anon_send(node_.peer_router, now);
 }
 

@@ -7,6 +7,7 @@
 
 #include "base/log.hpp"
 #include "cluster/node/format_gate.hpp"
+#include "cluster/node/forwarding_actor.hpp"
 #include "cluster/node/health/other_clusters.hpp"
 #include "cluster/node/partition_actor.hpp"
 
@@ -15,14 +16,6 @@ namespace {
 
 /// Leaderships are announced again at this interval, in case an announcement was lost.
 constexpr int leadership_announcement_ticks = 10;
-
-remote_rows to_remote_rows(scan_response scan) {
-  remote_rows rows{.ticket = scan.ticket, .rows = {}, .refused = {}, .redirect = {}};
-  if (scan.outcome) rows.rows = std::move(*scan.outcome);
-  else rows.refused = std::move(scan.outcome).problem();
-  rows.age = scan.age;
-  return rows;
-}
 
 std::optional<node_load> read_own_load(const node_context& node) {
   if (node.ports.api_durations == nullptr) return std::nullopt;
@@ -36,61 +29,10 @@ std::optional<node_load> read_own_load(const node_context& node) {
   return load;
 }
 
-/// Sends the responses to requests of another node back to it.
-class peer_response_sink final : public response_sink, public scan_sink {
- public:
-  peer_response_sink(const message_sender& sender, node_number peer)
-      : sender_(sender), peer_(peer) {}
-  void deliver(std::vector<response_envelope> batch) override {
-    remote_responses responses;
-    for (auto& [ticket, outcome] : batch) {
-      remote_response one{.ticket = ticket,
-                          .success = {},
-                          .refused = {},
-                          .redirect = {},
-                          .replayed = false};
-      if (outcome) {
-        one.commit = outcome->commit;
-        one.success = std::move(*outcome);
-      } else {
-        one.replayed = outcome.problem().replayed;
-        one.refused = std::move(outcome).problem();
-      }
-      responses.answers.push_back(std::move(one));
-    }
-    (void)sender_.send(peer_, lane::urgent, responses);
-  }
-  void deliver_scan(scan_response scan) override {
-    (void)sender_.send(peer_, lane::urgent, to_remote_rows(std::move(scan)));
-  }
-
- private:
-  const message_sender& sender_;
-  const node_number peer_;
-};
-
-/// Sends rows of this node's replicas to the peer router, which treats them like the rows of
-/// another node.
-class local_scan_sink final : public scan_sink {
- public:
-  explicit local_scan_sink(caf::actor_addr peer_router) : peer_router_(std::move(peer_router)) {}
-  void deliver_scan(scan_response scan) override {
-    if (auto router = caf::actor_cast<caf::actor>(peer_router_))
-      caf::anon_send(router, to_remote_rows(std::move(scan)));
-  }
-
- private:
-  caf::actor_addr peer_router_;
-};
-
 }  // namespace
 
 peer_router_actor::peer_router_actor(caf::actor_config& config, node_context& node)
-    : event_based_actor(config),
-      node_(node),
-      leaders_(node.map.current()->group_count()),
-      forwarder_(node.options.self, leaders_, *this, node.host, node.options.leader_wait),
-      own_rows_(std::make_shared<local_scan_sink>(address())) {}
+    : event_based_actor(config), node_(node), leaders_(node.map.current()->group_count()) {}
 
 caf::behavior peer_router_actor::make_behavior() {
   exit_node_on_exception(*this, node_.ports.on_fatal_error);
@@ -98,16 +40,7 @@ caf::behavior peer_router_actor::make_behavior() {
   roster_.restore = node_.ports.known.restore;
   roster_.outages = node_.ports.known.outages;
   update_roster(node_.ports.known);
-  return {[this](request_envelope& request) {
-            node_.peer_router_queue.fetch_sub(1, std::memory_order_relaxed);
-            forward_or_redirect(std::move(request));
-          },
-          [this](scan& request) {
-            node_.peer_router_queue.fetch_sub(1, std::memory_order_relaxed);
-            forward_or_redirect(std::move(request));
-          },
-          [this](remote_rows& rows) { forwarder_.receive(std::move(rows)); },
-          [this](const leader_hint& hint) {
+  return {[this](const leader_hint& hint) {
             // A partition actor of this node has sent the hint. If it knows no leader, this node
             // does not lead the partition, but the leader that another node has announced stays
             // valid.
@@ -118,7 +51,6 @@ caf::behavior peer_router_actor::make_behavior() {
               send_to_all(leadership_announcement{.partitions = {hint},
                                                   .map_version = roster_.map.version,
                                                   .clock = node_.clock.own_reading()});
-            forwarder_.deliver_responses();
           },
           [this](const idleness_change& change) { idle_.update(change.partition, change.state); },
           [this](message_to_all& order) { send_to_all(order.message); },
@@ -143,18 +75,19 @@ caf::behavior peer_router_actor::make_behavior() {
             node_.clock.on_disconnected(peer.node);
             node_.publish_view(roster_, connected_);
             peer_loads_.erase(peer.node);
-            nearby_replicas_.erase(peer.node);
             formats_.erase(peer.node);
-            forwarder_.on_node_lost(peer.node);
+            leaders_.clear_node(peer.node);
             idle_.on_peer_disconnected(peer.node);
             update_sleep();
             for (const auto& partition : node_.partitions)
               caf::anon_send(partition, peer_lost{peer.node});
-            forwarder_.deliver_responses();
           },
-          [this](const peer_message& from_peer) {
-            decode_and_dispatch(from_peer);
-            forwarder_.deliver_responses();
+          [this](peer_message& from_peer) {
+            std::visit([&](auto& one) { handle_message(from_peer.node, one); }, from_peer.message);
+          },
+          [this](const peer_redirect& redirect) {
+            leaders_.clear_leader(redirect.hint.partition, redirect.from);
+            learn_leader(redirect.hint);
           },
           [this](remote_pushes& pushes) { send_to_all(pushes); },
           [this](kept_backups& backups) {
@@ -171,16 +104,14 @@ void peer_router_actor::on_exit() {
   // node_actors::end_actors misses a partition that this actor has added in the meantime.
   for (std::size_t p = node_.options.partitions; p < node_.partitions.size(); ++p)
     caf::anon_send_exit(node_.partitions[p], caf::exit_reason::user_shutdown);
-  forwarder_.refuse_all({code::shard_unavailable, "this node is stopping"});
-  forwarder_.deliver_responses();
 }
 
 void peer_router_actor::tick() {
   node_.is_tick_queued = false;
   update_clock();
   tick_partitions();
-  forwarder_.tick();
-  forwarder_.deliver_responses();
+  for (const auto& one : node_.forwarders)
+    if (one.needs_ticks) caf::anon_send(one.actor, forwarder_tick{});
   count_partitions_with_leader();
   notify_of_missed_pushes();
   formats_[node_.options.self] = node_.own_format_report();
@@ -254,38 +185,12 @@ bool peer_router_actor::send(node_number to, const node_message& message) {
   return connected_.contains(to) && node_.sender.send(to, lane::urgent, message);
 }
 
-/// Handles a request for a partition that this node does not lead. The forwarder takes over a
-/// request of this node; a request of another node is answered with a redirect to the leader.
-void peer_router_actor::forward_or_redirect(request_envelope request) {
-  if (request.from_node == 0) {
-    forwarder_.send(std::move(request));
-    return forwarder_.deliver_responses();
-  }
-  const auto partition = node_.map.partition_of(request);
-  const remote_response redirect{.ticket = request.ticket,
-                                 .success = {},
-                                 .refused = {},
-                                 .redirect = leaders_.hint(partition),
-                                 .replayed = false};
-  (void)send(request.from_node, remote_responses{{redirect}});
-}
-
-void peer_router_actor::forward_or_redirect(scan request) {
-  if (request.from_node == 0) return forwarder_.route_scan(std::move(request));
-  const auto partition = node_.map.partition_of(request);
-  (void)send(request.from_node, remote_rows{.ticket = request.ticket,
-                                            .rows = {},
-                                            .refused = {},
-                                            .redirect = leaders_.hint(partition)});
-}
-
 // -- leaders and nodes ----------------------------------------------------------------------------
 
 void peer_router_actor::learn_leader(const leader_hint& hint) {
   if (!leaders_.update_from_hint(hint)) return;
   pushes_missed_ = true;  // the old leader may have failed before it sent all its pushes
   if (hint.partition == 0) caf::anon_send(node_.controller, hint);
-  forwarder_.on_leader_found(hint.partition);
 }
 
 void peer_router_actor::send_to_all(const node_message& message) {
@@ -305,25 +210,14 @@ void peer_router_actor::announce_leaderships(node_number to) {
   if (node_.ages.is_enabled() && is_in_own_region(to)) {
     announcement.recent.emplace();
     for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
-      if (answers_stale_reads(p)) announcement.recent->push_back(p);
+      if (node_.answers_stale_reads(p)) announcement.recent->push_back(p);
   }
   (void)send(to, announcement);
-}
-
-bool peer_router_actor::answers_stale_reads(keys::partition_number partition) const {
-  return node_.ages.age_of(partition) && node_.is_index_built();
 }
 
 bool peer_router_actor::is_in_own_region(node_number peer) const {
   const auto found = std::ranges::find(roster_.nodes, peer, &known_node::node);
   return found != roster_.nodes.end() && found->region == node_.options.join_request.region;
-}
-
-node_number peer_router_actor::nearby_replica(keys::partition_number partition) const {
-  if (answers_stale_reads(partition)) return node_.options.self;
-  for (const auto& [peer, partitions] : nearby_replicas_)
-    if (std::ranges::binary_search(partitions, partition)) return peer;
-  return 0;
 }
 
 void peer_router_actor::update_roster(roster newer) {
@@ -365,16 +259,10 @@ void peer_router_actor::update_map(const partition_map& newer) {
   count_partitions_with_leader();
   for (const auto& partition : node_.partitions) caf::anon_send(partition, partition_flush{});
   pushes_missed_ = true;  // those of the target may overtake the last ones of the source
-  if (newer.move) forwarder_.on_leader_found(newer.move->target);
+  if (newer.move) node_.send_to_forwarders(slots_switched{newer.move->target});
 }
 
 // -- messages of other nodes ----------------------------------------------------------------------
-
-void peer_router_actor::decode_and_dispatch(const peer_message& from_peer) {
-  auto message = decode_node_message(from_peer.bytes);
-  if (!message) return count(&node_.counters, &runtime_metrics::messages_undecodable);
-  std::visit([&](auto& one) { handle_message(from_peer.node, one); }, *message);
-}
 
 template <class Message>
 void peer_router_actor::forward_to_partition(keys::partition_number partition, Message message) {
@@ -409,64 +297,6 @@ void peer_router_actor::handle_message(node_number, replica_command& command) {
   forward_to_partition(partition, std::move(command));
 }
 
-/// Handles a request from the request_forwarder of another node, which assumes that this node leads
-/// the partition.
-void peer_router_actor::handle_message(node_number from, remote_request& remote) {
-  request_envelope request;
-  request.to = remote.to;
-  request.partition = remote.partition;
-  request.by = remote.caller.id();
-  request.mode = remote.mode;
-  request.id = remote.request;
-  request.fingerprint = remote.fingerprint;
-  request.record_refusal = remote.record_refusal;
-  request.body = std::move(remote.body);
-  request.deadline = node_.ports.clock->steady_now() + milliseconds{remote.remaining_ms};
-  request.expected_version = remote.expected_version;
-  request.trace = std::move(remote.trace);
-  request.staff_request = std::move(remote.staff_request);
-  request.ticket = remote.ticket;
-  auto& sink = response_sinks_[from];
-  if (!sink) sink = std::make_shared<peer_response_sink>(node_.sender, from);
-  request.sink = sink;
-  request.from_node = from;
-  node_.send_to_partition(std::move(request));
-}
-
-void peer_router_actor::handle_message(node_number from, remote_responses& responses) {
-  for (const auto& one : responses.answers)
-    if (one.redirect) learn_leader(*one.redirect);
-  forwarder_.receive(from, std::move(responses));
-}
-
-void peer_router_actor::handle_message(node_number from, remote_scan& remote) {
-  auto sink = std::make_shared<peer_response_sink>(node_.sender, from);
-  if (!remote.linearizable) return node_.list_local_rows(std::move(remote), std::move(sink));
-  if (remote.partitions.size() != 1) return;
-  // The sender may be reading one partition after the other, and would miss a new one.
-  if (!remote.slot && remote.map_version < roster_.map.version)
-    return sink->deliver_scan(
-        {remote.ticket, problem{code::shard_unavailable, "the partition map has changed"}});
-  scan request;
-  request.index = std::move(remote.index);
-  request.from = std::move(remote.from);
-  request.to = std::move(remote.to);
-  request.descending = remote.descending;
-  request.limit = remote.limit;
-  request.slot = remote.slot;
-  if (!remote.slot) request.partition = remote.partitions.front();
-  request.deadline = node_.ports.clock->steady_now() + milliseconds{remote.remaining_ms};
-  request.ticket = remote.ticket;
-  request.sink = std::move(sink);
-  request.from_node = from;
-  node_.send_to_partition(std::move(request));
-}
-
-void peer_router_actor::handle_message(node_number, remote_rows& rows) {
-  if (rows.redirect) learn_leader(*rows.redirect);
-  forwarder_.receive(std::move(rows));
-}
-
 void peer_router_actor::handle_message(node_number from, leadership_announcement& announcement) {
   // A map was lost on its way. If this node has the older one, the peer responds with its own.
   if (announcement.map_version != roster_.map.version) (void)send(from, roster_);
@@ -475,7 +305,6 @@ void peer_router_actor::handle_message(node_number from, leadership_announcement
   if (announcement.load) peer_loads_[from] = *std::move(announcement.load);
   for (const auto& hint : announcement.partitions)
     if (hint.node == from) learn_leader(hint);
-  if (announcement.recent) nearby_replicas_[from] = *std::move(announcement.recent);
 }
 
 void peer_router_actor::handle_message(node_number, remote_pushes& pushes) {

@@ -1,7 +1,6 @@
 #pragma once
 /// The connection between the actors of this node and the other nodes. Each node has one. It
-///   - forwards requests to partitions that other nodes lead (request_forwarder),
-///   - receives all messages of other nodes and passes them on to the actor that handles them,
+///   - handles the messages of other nodes that peer_intake.hpp does not pass to other actors,
 ///   - knows who leads each partition, and keeps the list of nodes and the partition map up to
 ///     date,
 ///   - sends a tick to each partition that is not asleep (idle_partitions).
@@ -16,13 +15,13 @@
 
 #include "cluster/node/cluster_admin.hpp"
 #include "cluster/node/idle_partitions.hpp"
+#include "cluster/node/leader_directory.hpp"
 #include "cluster/node/node_context.hpp"
-#include "cluster/node/request_forwarder.hpp"
 
 namespace resalehub {
 
 // -- messages -------------------------------------------------------------------------------------
-// The actor also receives request_envelope and scan, `leader_hint` and `idleness_change` from
+// The actor also receives `leader_hint` and `idleness_change` from
 // partition actors, a `roster` from the controller actor, and a `partition_map` from both.
 
 struct peer_connected {
@@ -33,7 +32,12 @@ struct peer_disconnected {
 };
 struct peer_message {
   node_number node;
-  std::string bytes;
+  node_message message;
+};
+/// A node has answered a forwarded request with this hint.
+struct peer_redirect {
+  node_number from;
+  leader_hint hint;
 };
 /// Asks the peer router to send a message to all nodes that are connected now.
 struct message_to_all {
@@ -54,7 +58,7 @@ struct peer_report_received {
   node_report report;
 };
 
-class peer_router_actor : public caf::event_based_actor, private request_forwarder_owner {
+class peer_router_actor : public caf::event_based_actor {
  public:
   peer_router_actor(caf::actor_config& config, node_context& node);
   caf::behavior make_behavior() override;
@@ -62,28 +66,12 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   void on_exit() override;
 
  private:
-  // -- request_forwarder_owner --------------------------------------------------------------------
-  void send_to_partition(request_envelope request) override {
-    node_.send_to_partition(std::move(request));
-  }
-  void send_to_partition(scan request) override { node_.send_to_partition(std::move(request)); }
-  void scan_local_replicas(const remote_scan& request) override {
-    node_.list_local_rows(request, own_rows_);
-  }
-  bool can_scan_locally(keys::partition_number partition) const override {
-    return node_.readable[partition].load(std::memory_order_relaxed);
-  }
-  node_number nearby_replica(keys::partition_number partition) const override;
-  bool send(node_number to, const node_message& message) override;
-
-  void forward_or_redirect(request_envelope request);
-  void forward_or_redirect(scan request);
+  bool send(node_number to, const node_message& message);
   void learn_leader(const leader_hint& hint);
   void update_roster(roster newer);
   void update_map(const partition_map& newer);
   void send_to_all(const node_message& message);
   void announce_leaderships(node_number to);
-  bool answers_stale_reads(keys::partition_number partition) const;
   bool is_in_own_region(node_number peer) const;
   void tick();
   void update_clock();
@@ -95,7 +83,6 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   cluster_status current_cluster_status() const;
 
   // -- messages of other nodes: one function for each alternative of node_message -----------------
-  void decode_and_dispatch(const peer_message& from_peer);
   void handle_message(node_number from, raft_message_batch& batch);
   void handle_message(node_number from, membership_query& query);
   void handle_message(node_number from, membership_ended& ended);
@@ -103,10 +90,12 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   void handle_message(node_number from, snapshot_acknowledgement& acknowledgement);
   void handle_message(node_number from, replica_command& command);
   void handle_message(node_number from, replica_checksum& checksum);
-  void handle_message(node_number from, remote_request& remote);
-  void handle_message(node_number from, remote_responses& responses);
-  void handle_message(node_number from, remote_scan& remote);
-  void handle_message(node_number from, remote_rows& rows);
+  template <class Message>
+  requires boost::mp11::mp_contains<
+      std::tuple<remote_request, remote_responses, remote_scan, remote_rows>, Message>::value void
+  handle_message(node_number, Message&) {
+    fail("requests and responses pass the peer router by");
+  }
   void handle_message(node_number from, leadership_announcement& announcement);
   void handle_message(node_number from, remote_pushes& pushes);
   void handle_message(node_number from, node_report& report);
@@ -118,20 +107,14 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
 
   node_context& node_;
   leader_directory leaders_;
-  request_forwarder forwarder_;
   idle_partitions idle_{node_.options.raft.heartbeat_ticks};
   std::map<node_number, node_load> peer_loads_;
   roster roster_;
   format_reports formats_;  ///< of this node and connected ones
   std::set<node_number> connected_;
-  /// The last `leadership_announcement::recent` of each connected peer.
-  std::map<node_number, std::vector<keys::partition_number>> nearby_replicas_;
   /// Peers that have missed a push because the link's queue was full.
   std::set<node_number> peers_with_missed_pushes_;
   bool pushes_missed_ = false;  ///< clients of this node may lack pushes of other nodes
-  std::shared_ptr<scan_sink> own_rows_;
-  /// One sink for each node, so that responses that are ready together travel in one message.
-  std::map<node_number, std::shared_ptr<response_sink>> response_sinks_;
   clock_state clock_state_ = clock_state::right;  ///< as the partitions last saw it
   int ticks_ = 0;
   bool is_replaced_ = false;
@@ -150,6 +133,6 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_report_received)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::leader_hint)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_map)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::roster)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::remote_rows)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_redirect)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::remote_pushes)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::kept_backups)

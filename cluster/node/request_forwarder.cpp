@@ -54,14 +54,17 @@ remote_request make_remote_request(const request_envelope& request, std::uint64_
 
 request_forwarder::request_forwarder(node_number self, leader_directory& leaders,
                                      request_forwarder_owner& owner, const host_ports& ports,
-                                     milliseconds leader_wait, std::size_t requests_max)
+                                     milliseconds leader_wait, std::size_t requests_max,
+                                     std::uint64_t number)
     : self_(self),
       leaders_(leaders),
       owner_(owner),
       ports_(ports),
       leader_wait_(leader_wait),
       requests_max_(requests_max),
-      next_ticket_(has_bug(bug::tickets_reused) ? 0 : ports.entropy->next() >> 1) {}
+      next_ticket_(
+          number << number_shift |
+          (has_bug(bug::tickets_reused) ? 0 : ports.entropy->next() >> (65 - number_shift))) {}
 
 keys::partition_number request_forwarder::partition_for(const request_envelope& request) const {
   return ports_.map->partition_of(request);
@@ -91,9 +94,8 @@ void request_forwarder::send(request_envelope request) {
   send_to_leader(ticket);
 }
 
-/// Sends a request to the partition's leader, which handles it in
-/// peer_router_actor::handle_message(remote_request). If there is no leader or the link's queue is
-/// full, `tick` tries again.
+/// Sends a request to the partition's leader, where `peer_intake` receives it. If there is no
+/// leader or the link's queue is full, `tick` tries again.
 void request_forwarder::send_to_leader(std::uint64_t ticket) {
   const auto found = requests_.find(ticket);
   auto& entry = found->second;
@@ -172,8 +174,7 @@ void request_forwarder::on_node_lost(node_number peer) {
   }
   for (const auto ticket : perhaps_executed)
     finish_request(ticket, problem{code::shard_unavailable, "the node that was asked was lost"});
-  for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
-    leaders_.clear_leader(p, peer);
+  leaders_.clear_node(peer);
   for (const auto& [number, list] : lists_)
     for (const auto& [ticket, part] : list.parts)
       if (part.node == peer) parts.push_back(ticket);

@@ -1,7 +1,7 @@
 #pragma once
 /// Sends requests and list queries to the leaders of their partitions, on whichever node those are,
 /// and brings the responses back. It follows redirects, waits for elections, and sends requests
-/// again when a node is lost. peer_router_actor owns one; all calls come from that actor.
+/// again when a node is lost. forwarding_actor owns one; all calls come from that actor.
 ///
 /// Invariants: every request and list query gets exactly one response. A request that a lost node
 /// may have executed is sent again only if that is safe: queries, and commands with an idempotency
@@ -22,7 +22,7 @@
 namespace resalehub {
 
 /// Sends the forwarder's requests to other nodes and to this node's partitions. Implemented by
-/// peer_router_actor.
+/// forwarding_actor.
 class request_forwarder_owner {
  public:
   virtual ~request_forwarder_owner() = default;
@@ -45,7 +45,9 @@ class request_forwarder {
   /// requests and lists are pending, more are refused unless their kind is below its share.
   request_forwarder(node_number self, leader_directory& leaders, request_forwarder_owner& owner,
                     const host_ports& ports, milliseconds leader_wait,
-                    std::size_t requests_max = default_requests_max);
+                    std::size_t requests_max = default_requests_max, std::uint64_t number = 0);
+  /// Returns the `number` of the forwarder that has made this ticket.
+  static std::uint64_t number_in(std::uint64_t ticket) { return ticket >> number_shift; }
 
   void send(request_envelope request);
   void route_scan(scan request);
@@ -63,6 +65,8 @@ class request_forwarder {
   std::size_t pending_count() const { return requests_.size() + lists_.size(); }
 
  private:
+  static constexpr int number_shift = 56;
+
   struct routed_request {
     request_envelope envelope;
     steady_instant leader_deadline;  ///< the request is refused if no leader is found by then

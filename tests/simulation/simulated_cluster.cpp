@@ -67,6 +67,7 @@ node_actors_options options_for(const run_options& of) {
     out.sync_every_bytes = 16'384;
     out.entities_memory_bytes = 8'192 * of.partitions;
     out.limits.outbox_in_flight = 4;
+    out.forwarders = 1 + of.seed % 3;
     out.limits.chain_steps_max = of.seed % 8;  // so that chains end after every possible step
     out.limits.batch_bytes_max = 2048;
     out.limits.move_step_bytes = 4096;

@@ -105,6 +105,7 @@ struct simulated_node::running_node {
     context->host.metrics = &node.counters;  // they survive a crash
     context->start_storage_workers();
     context->peer_router = system.spawn<lone_peer_router>();
+    context->forwarders.front().actor = context->peer_router;
     context->spawn_missing_partitions(*context->map.current());
     for (const auto& partition : partition_actors()) caf::anon_send(partition, partition_flush{});
   }
