@@ -8,6 +8,7 @@
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
+#include <boost/asio/dispatch.hpp>
 #include <boost/asio/ssl/error.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/write.hpp>
@@ -151,6 +152,16 @@ std::optional<std::string> link_connection::peer_certificate_name() const {
   return certificate == nullptr ? std::string{} : node_name_in_certificate(certificate);
 }
 
+void link_connection::move_to(const link_executor& thread) {
+  if (thread == socket_.get_executor()) return;
+  error_code error;
+  const auto protocol = socket_.local_endpoint(error).protocol();
+  const auto descriptor = socket_.release(error);
+  socket_ = link_socket(thread);
+  socket_.assign(protocol, descriptor, error);
+  if (error) ::close(descriptor);
+}
+
 link_fault link_connection::fault_from_error(const error_code& error) {
   if (tls_ && error.category() == asio::error::get_ssl_category())
     return tls_fault(error, tls_->native_handle());
@@ -221,7 +232,9 @@ void link_connection::send_heartbeat() {
 /// `self` keeps the connection alive until the last write has ended.
 link_task<void> link_connection::send_batches(std::shared_ptr<link_connection> self) {
   while (!self->is_closed_) {
-    const auto count = queue_->take_batch(batch_);
+    std::size_t count = 0;
+    batch_.clear();
+    if_open([&] { count = queue_->take_batch(batch_); });
     if (count == 0 && !heartbeat_due_) break;
     if (count == 0) append_frame(batch_, {});
     heartbeat_due_ = false;
@@ -235,9 +248,11 @@ link_task<void> link_connection::send_batches(std::shared_ptr<link_connection> s
 
 void link_connection::close(link_fault reason) {
   if (close_reason_ == link_fault::none) close_reason_ = reason;
-  is_closed_ = true;
-  error_code ignored;
-  socket_.close(ignored);
+  if_open([this] { is_closed_ = true; });
+  asio::dispatch(socket_.get_executor(), [self = shared_from_this()] {
+    error_code ignored;
+    self->socket_.close(ignored);
+  });
 }
 
 }  // namespace resalehub

@@ -1,14 +1,17 @@
 #pragma once
 /// One connection to another node: a TCP socket, TLS on top of it, and frames in both directions.
-/// `link_loop` decides which nodes to connect to and what to send. Used on the links' thread only.
-/// At most one read and one write are pending at any time.
+/// `link_loop` decides which nodes to connect to and what to send. It is used on the links' first
+/// thread, except that it sends and receives on the thread of `move_to`. At most one read and one
+/// write are pending at any time.
 
+#include <atomic>
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/basic_stream_socket.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl/stream.hpp>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -41,6 +44,8 @@ class link_connection : public std::enable_shared_from_this<link_connection> {
   link_task<link_fault> start_tls_as_server();
   /// Returns the node name in the peer's certificate, after the TLS handshake; nothing without TLS.
   std::optional<std::string> peer_certificate_name() const;
+  /// Call this while no read or write is pending. Closes the connection if it fails.
+  void move_to(const link_executor& thread);
 
   // -- receiving ---
   void set_frame_bytes_max(std::size_t bytes_max) { incoming_.set_payload_bytes_max(bytes_max); }
@@ -70,6 +75,12 @@ class link_connection : public std::enable_shared_from_this<link_connection> {
   /// Closes the socket, so that pending reads and writes fail. The first reason is kept.
   void close(link_fault reason);
   bool is_closed() const { return is_closed_; }
+  /// Calls `act` unless the connection is closed. `close` waits for it, so an old connection cannot
+  /// take or deliver messages after the next one has begun.
+  void if_open(const auto& act) {
+    const std::lock_guard lock(closing_mutex_);
+    if (!is_closed_) act();
+  }
   /// Returns the reason that was given to `close`. If there is none, returns `found`, the fault
   /// that an operation returned.
   link_fault end_reason(link_fault found) const {
@@ -99,15 +110,16 @@ class link_connection : public std::enable_shared_from_this<link_connection> {
   link_metrics& metrics_;
   const bool is_incoming_;
   std::string address_;
-  bool is_closed_ = false;
+  std::mutex closing_mutex_;
+  std::atomic<bool> is_closed_ = false;
   link_fault close_reason_ = link_fault::none;
 
   frame_reader incoming_{hello_bytes_max};
-  std::int64_t last_received_us_;
+  std::atomic<std::int64_t> last_received_us_;
 
   link_queue* queue_ = nullptr;
   std::string batch_;
-  std::int64_t last_sent_us_ = 0;
+  std::atomic<std::int64_t> last_sent_us_ = 0;
   bool is_sending_ = false;
   bool heartbeat_due_ = false;
 };

@@ -1,6 +1,7 @@
 #include "cluster/network/link_loop.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "base/encoding/message_pack.hpp"
@@ -21,14 +22,20 @@ constexpr std::int64_t searches_per_log_line = 15;
 }  // namespace
 
 link_loop::link_loop(link_options options, link_identity identity, link_ports ports)
-    : options_(std::move(options)),
+    : threads_(options.threads),
+      options_(std::move(options)),
       identity_(std::move(identity)),
       ports_(std::move(ports)),
       tls_(make_link_tls_context(options_.files, identity_.name)),
-      keep_running_(io_.get_executor()),
       acceptor_(io_.get_executor(), ports_.clock, options_.accepts_per_s_max,
                 [this](link_socket socket) { accept(std::move(socket)); }),
       timer_(io_) {}
+
+/// A connection uses two contexts, so the coroutines of all must end before any is destroyed.
+link_loop::~link_loop() {
+  stop();
+  for (auto& one : threads_ | std::views::reverse) one.shutdown();
+}
 
 // -- start and stop -------------------------------------------------------------------------------
 
@@ -58,23 +65,24 @@ result<std::uint16_t> link_loop::listen(const std::string& address, std::uint16_
 }
 
 void link_loop::start(link_listener& listener) {
-  check(!thread_.joinable(), "links are started once");
+  check(listener_ == nullptr, "links are started once");
   listener_ = &listener;
   post([this] {
     timeouts_checked_us_ = now_us();
     schedule_timeout_check();
   });
-  thread_ = std::thread([this] {
-    name_thread("links");
-    use_batch_scheduling();
-    io_.run();
-  });
+  for (auto& one : threads_)
+    one.thread = std::thread([&one] {
+      name_thread("links");
+      use_batch_scheduling();
+      one.run();
+    });
 }
 
 void link_loop::stop() {
-  io_.stop();
-  if (!thread_.joinable()) return;
-  thread_.join();
+  for (auto& one : threads_) one.stop();
+  if (!threads_.front().thread.joinable()) return;
+  for (auto& one : threads_) one.thread.join();
   for (auto& [node, one] : peers_) one.queue->close();
   peers_.clear();
   pending_.clear();
@@ -97,17 +105,21 @@ bool link_loop::send(node_number to, lane way, std::string message) {
 }
 
 /// Returns the queue of messages to this node. The first call for a node creates it.
-link_queue& link_loop::send_queue_of(node_number node) {
+link_loop::peer_queue& link_loop::send_queue_of(node_number node) {
   const std::unique_lock lock(queues_mutex_);
-  auto wake = [this, node] {
-    post([this, node] {
-      if (auto* to = find_peer_link(node); to != nullptr && to->established)
-        to->established->send_queued_messages();
-    });
-  };
   const link_queue_limits limits{.waiting_bytes = options_.queue_bytes_max};
-  return queues_.try_emplace(node, limits, std::move(wake)).first->second;
+  auto& thread = threads_[(queues_.size() + 1) % threads_.size()];
+  return queues_.try_emplace(node, limits, thread.get_executor()).first->second;
 }
+
+link_loop::peer_queue::peer_queue(const link_queue_limits& limits, link_executor on)
+    : link_queue(limits,
+                 [this] {
+                   asio::post(thread, [this] {
+                     if (const auto to = sender.lock()) to->send_queued_messages();
+                   });
+                 }),
+      thread(std::move(on)) {}
 
 link_loop::peer_link* link_loop::find_peer_link(node_number node) {
   const auto found = peers_.find(node);
@@ -213,7 +225,8 @@ bool link_loop::establish_connection(const connection& pending) {
   metrics_.connections.fetch_add(1, std::memory_order_relaxed);
   log_event(log_level::info, "link_connected", {{"node", hello.node}, {"name", hello.name}});
   listener_->on_connected(hello.node, hello.incarnation);
-  pending->start_sending(*to->queue);
+  pending->move_to(to->queue->thread);
+  asio::co_spawn(to->queue->thread, exchange_messages(pending, *to->queue), asio::detached);
   return true;
 }
 
@@ -229,20 +242,26 @@ void link_loop::disconnect(peer_link& from, link_fault reason) {
   listener_->on_disconnected(from.who.node);
 }
 
-/// Passes messages to the listener until the connection ends.
-link_task<void> link_loop::receive_messages(connection from) {
-  const auto node = from->hello.node;
+/// Sends the queue and passes messages to the listener until the connection ends. It runs on the
+/// thread of the queue.
+link_task<void> link_loop::exchange_messages(connection with, peer_queue& queue) {
+  queue.sender = with;
+  with->start_sending(queue);
+  const auto node = with->hello.node;
   auto fault = link_fault::none;
-  while (fault == link_fault::none && !from->is_closed()) {
-    while (const auto frame = from->take_frame()) {
-      if (frame->empty()) continue;  // an empty frame is a heartbeat
-      metrics_.messages_received.fetch_add(1, std::memory_order_relaxed);
-      listener_->on_message(node, from->hello.incarnation, std::string(*frame));
-    }
-    fault = co_await from->receive();
+  std::vector<std::string> messages;
+  while (fault == link_fault::none && !with->is_closed()) {
+    while (const auto frame = with->take_frame())
+      if (!frame->empty()) messages.emplace_back(*frame);  // an empty frame is a heartbeat
+    metrics_.messages_received.fetch_add(messages.size(), std::memory_order_relaxed);
+    with->if_open([&] { listener_->on_messages(node, with->hello.incarnation, messages); });
+    messages.clear();
+    fault = co_await with->receive();
   }
-  auto* to = find_peer_link(node);
-  if (to != nullptr && to->established == from) disconnect(*to, fault);
+  post([this, with, node, fault] {
+    auto* to = find_peer_link(node);
+    if (to != nullptr && to->established == with) disconnect(*to, fault);
+  });
 }
 
 // -- incoming connections -------------------------------------------------------------------------
@@ -269,10 +288,7 @@ void link_loop::close_oldest_handshake_if_full() {
 link_task<void> link_loop::serve_incoming(connection from) {
   auto fault = co_await handshake_as_server(from);
   if (fault == link_fault::none && from->hello.node != 0) {
-    if (establish_connection(from)) {
-      co_await receive_messages(from);
-      co_return;
-    }
+    if (establish_connection(from)) co_return;
     fault = link_fault::unknown_node;
   }
   if (fault == link_fault::none) fault = co_await read_join_request(from);
@@ -347,10 +363,7 @@ link_task<void> link_loop::dial(peer who) {
   // Look the peer up again: the list of peers may have changed while this coroutine connected.
   auto* to = find_peer_link(who.node);
   if (to != nullptr) to->is_dialing = false;
-  if (fault == link_fault::none && establish_connection(made)) {
-    co_await receive_messages(made);
-    co_return;
-  }
+  if (fault == link_fault::none && establish_connection(made)) co_return;
   if (to != nullptr) {
     if (fault == link_fault::unreachable && to->failed_dials == 0)  // log only the first failure
       log_event(log_level::info, "link_unreachable",
@@ -547,7 +560,7 @@ void link_loop::maintain_peer_link(peer_link& one, std::int64_t now) {
   } else if (now - one.established->last_received_us() > options_.dead_ms * 1000) {
     disconnect(one, link_fault::heartbeat_timeout);
   } else if (now - one.established->last_sent_us() >= options_.heartbeat_ms * 1000) {
-    one.established->send_heartbeat();
+    asio::post(one.queue->thread, [to = one.established] { to->send_heartbeat(); });
   }
 }
 

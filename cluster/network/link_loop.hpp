@@ -1,7 +1,8 @@
 #pragma once
 /// Accepts, dials, checks and closes the connections to other nodes, and passes their messages to
 /// the listener. Only `tls_links` uses it. It has a thread of its own, on which everything runs but
-/// the functions marked otherwise.
+/// the functions marked otherwise. With further threads, all take turns at getting a new peer, and
+/// encrypt, send and receive its messages.
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -27,7 +28,7 @@ namespace resalehub {
 class link_loop : public std::enable_shared_from_this<link_loop> {
  public:
   link_loop(link_options options, link_identity identity, link_ports ports);
-  ~link_loop() { stop(); }
+  ~link_loop();
 
   // -- owner's thread ---
   result<done> load_certificates();
@@ -53,9 +54,21 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
  private:
   using connection = std::shared_ptr<link_connection>;
 
+  struct io_thread : boost::asio::io_context {
+    io_thread() : io_context(1) {}
+    using io_context::shutdown;
+    boost::asio::executor_work_guard<link_executor> keep_running{get_executor()};
+    std::thread thread;
+  };
+  /// The messages to one node, and the thread of all connections to it.
+  struct peer_queue : link_queue {
+    peer_queue(const link_queue_limits& limits, link_executor on);
+    const link_executor thread;
+    std::weak_ptr<link_connection> sender;  ///< only `thread` uses this
+  };
   struct peer_link {
     peer who;
-    link_queue* queue = nullptr;
+    peer_queue* queue = nullptr;
     connection established;  ///< the connection to the peer; null while there is none
     std::uint64_t last_incarnation = 0;
     std::int64_t dial_at_us = 0;
@@ -92,9 +105,9 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
   void close_pending_connection(const connection& pending, link_fault reason);
   bool establish_connection(const connection& pending);
   void disconnect(peer_link& from, link_fault reason);
-  link_task<void> receive_messages(connection from);
+  link_task<void> exchange_messages(connection with, peer_queue& queue);
   peer_link* find_peer_link(node_number node);
-  link_queue& send_queue_of(node_number node);
+  peer_queue& send_queue_of(node_number node);
 
   // -- timers ---
   void schedule_timeout_check();
@@ -102,15 +115,15 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
   void maintain_peer_link(peer_link& one, std::int64_t now);
   std::int64_t now_us() const { return ports_.clock.monotonic_us(); }
 
-  /// The I/O context is declared first, so that it and its coroutines are destroyed last.
-  boost::asio::io_context io_{1};
+  /// The I/O contexts are declared first, so that they are destroyed last.
+  std::vector<io_thread> threads_;
+  boost::asio::io_context& io_ = threads_.front();
   link_options options_;
   link_identity identity_;
   link_ports ports_;
   link_metrics metrics_;
   reloadable_tls_context tls_;
   link_listener* listener_ = nullptr;
-  boost::asio::executor_work_guard<link_executor> keep_running_;
   link_acceptor acceptor_;
   link_timer timer_;
   std::map<node_number, peer_link> peers_;
@@ -123,8 +136,7 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
 
   std::shared_mutex queues_mutex_;
   /// The send queue of each node. `queues_mutex_` guards the map; entries are never removed.
-  std::map<node_number, link_queue> queues_;
-  std::thread thread_;
+  std::map<node_number, peer_queue> queues_;
 };
 
 }  // namespace resalehub

@@ -24,8 +24,8 @@ struct peer {
 /// The two priorities of messages to one node. Urgent messages overtake bulk ones (snapshots).
 enum class lane : std::uint8_t { urgent, bulk };
 
-/// Receives messages and connection changes. All functions are called on the links' thread and must
-/// not block.
+/// Receives messages and connection changes. All functions are called on threads of the links and
+/// must not block. The calls for one node never overlap; messages of different nodes may.
 class link_listener {
  public:
   virtual ~link_listener() = default;
@@ -33,6 +33,11 @@ class link_listener {
   virtual void on_connected(node_number from, std::uint64_t incarnation) = 0;
   virtual void on_disconnected(node_number from) = 0;
   virtual void on_message(node_number from, std::uint64_t incarnation, std::string message) = 0;
+  /// Receives the messages that have arrived together, and may move them away.
+  virtual void on_messages(node_number from, std::uint64_t incarnation,
+                           std::vector<std::string>& messages) {
+    for (auto& one : messages) on_message(from, incarnation, std::move(one));
+  }
   /// Called when a node asks to join the cluster. `name` is the one in the node's certificate. Call
   /// `reply` once, from any thread.
   virtual void on_join_request(std::string name, std::string request,

@@ -38,6 +38,7 @@ struct link_options {
   /// Addresses at which this node looks for its peers while it reaches no majority.
   std::vector<std::string> search_addresses = {};
   std::int64_t search_ms = 2000;  ///< time without a majority before each search
+  int threads = 1;                ///< among which the established connections are divided
 };
 
 /// The clock and the random generator, which must outlive the links.

@@ -248,6 +248,13 @@ void node_actors::on_message(node_number from, std::uint64_t, std::string messag
   intake_.receive(from, message);
 }
 
+/// A partition then takes the requests in one turn, so they share a log entry and a response.
+void node_actors::on_messages(node_number from, std::uint64_t incarnation,
+                              std::vector<std::string>& messages) {
+  const deferred_wakeup together;
+  link_listener::on_messages(from, incarnation, messages);
+}
+
 /// Handles the request of a node that wants to join the cluster and waits in `join_cluster`
 /// (joining.cpp). The controller entity decides (`on(state, join)` in controller.cpp), and
 /// `join_response_sink` sends its decision back.

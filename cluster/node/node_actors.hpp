@@ -62,6 +62,8 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   void on_connected(node_number from, std::uint64_t incarnation) override;
   void on_disconnected(node_number from) override;
   void on_message(node_number from, std::uint64_t incarnation, std::string message) override;
+  void on_messages(node_number from, std::uint64_t incarnation,
+                   std::vector<std::string>& messages) override;
   void on_join_request(std::string name, std::string request,
                        std::function<void(std::string)> reply) override;
 

@@ -109,6 +109,8 @@ payment_mode payment_mode_of(const options& set) {
 node_options node_options_of(const options& set) {
   const auto role = *enum_from_name<controller::node_role>(*set.node_role);
   const auto threads = thread_counts_of(set);
+  auto links = link_options_of(set);
+  links.threads = threads.shards;
   return {
       .directory = *set.data_dir,
       .name = *set.node_name,
@@ -122,7 +124,7 @@ node_options node_options_of(const options& set) {
       .market_id = *set.market_id,
       .payments = payment_mode_of(set),
       .chosen_retention = retention_times_of(set, false),
-      .links = link_options_of(set),
+      .links = std::move(links),
       .links_address = *set.links_address,
       .links_port = set.links_port,
       .links_port_may_change = set.links_port.source() == "default",
