@@ -4,6 +4,7 @@
 #include "base/this_thread.hpp"
 
 #include <atomic>
+#include <deque>
 #include <map>
 #include <thread>
 #include <utility>
@@ -213,6 +214,46 @@ class applier_thread final : public queueing_applier<applier, work_queue<apply_w
   std::thread thread_{[this] { run(); }};
 };
 
+/// Divides the partitions among one thread for each writer of the store.
+class applier_threads final : public applier {
+ public:
+  applier_threads(state_store& store, std::size_t sync_every_bytes,
+                  const applied_callback& applied) {
+    while (threads_.size() < store.writers())
+      threads_.emplace_back(store, sync_every_bytes / store.writers(), applied);
+  }
+
+  void submit(committed_entries entries) override {
+    auto& thread = thread_of(entries.partition);
+    thread.submit(std::move(entries));
+  }
+  void submit(snapshot_chunk chunk) override {
+    auto& thread = thread_of(chunk.partition);
+    thread.submit(std::move(chunk));
+  }
+  void drop_partition(keys::partition_number partition) override {
+    thread_of(partition).drop_partition(partition);
+  }
+  void hurry(std::function<void()> then) override {
+    if (then)
+      then = [last = std::make_shared<std::function<void()>>(std::move(then)),
+              left = std::make_shared<std::atomic<std::size_t>>(threads_.size())] {
+        if (--*left == 0) (*last)();
+      };
+    for (auto& one : threads_) one.hurry(then);
+  }
+  void sync_now() override {
+    for (auto& one : threads_) one.sync_now();
+  }
+
+ private:
+  applier& thread_of(keys::partition_number partition) {
+    return threads_[partition % threads_.size()];
+  }
+
+  std::deque<applier_thread> threads_;
+};
+
 struct manual_queue {
   template <class Work>
   void add(Work&& more, bool is_urgent = true) {
@@ -242,8 +283,8 @@ class manual_applier final : public queueing_applier<inline_applier, manual_queu
 }  // namespace
 
 std::unique_ptr<applier> make_applier(state_store& store, std::size_t sync_every_bytes,
-                                      applied_callback applied) {
-  return std::make_unique<applier_thread>(store, sync_every_bytes, std::move(applied));
+                                      const applied_callback& applied) {
+  return std::make_unique<applier_threads>(store, sync_every_bytes, applied);
 }
 
 std::unique_ptr<inline_applier> make_inline_applier(state_store& store,

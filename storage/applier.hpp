@@ -57,10 +57,10 @@ class applier {
   virtual void sync_now() = 0;
 };
 
-/// An applier with its own thread. Its destructor applies and syncs everything submitted, reports
-/// it, and stops the thread.
+/// An applier with a thread for each of `store.writers()`. Its destructor applies and syncs
+/// everything submitted, reports it, and stops the threads.
 std::unique_ptr<applier> make_applier(state_store& store, std::size_t sync_every_bytes,
-                                      applied_callback applied);
+                                      const applied_callback& applied);
 
 /// An applier without a thread, for tests and the simulator, which decide when a round runs. All
 /// calls come from one thread. Its destructor drops what is queued and syncs nothing, as a crash

@@ -43,8 +43,7 @@ rocksdb::DBOptions database_options(const store_options& options,
   chosen.max_bgerror_resume_count = 0;
   chosen.listeners = {error_monitor.listener()};
 
-  // Each store has one writing thread, so turn off the options for concurrent writers.
-  chosen.allow_concurrent_memtable_write = false;
+  chosen.allow_concurrent_memtable_write = options.writers > 1;
   chosen.enable_write_thread_adaptive_yield = false;
   chosen.enable_pipelined_write = false;
 

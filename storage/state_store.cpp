@@ -8,8 +8,10 @@
 #include <algorithm>
 #include <array>
 #include <atomic>
+#include <deque>
 #include <map>
 #include <mutex>
+#include <shared_mutex>
 #include <utility>
 
 #include "base/bug.hpp"
@@ -60,6 +62,18 @@ class database_with_families {
   state_families families_;
 };
 
+/// The state of one writing thread.
+struct state_writer {
+  explicit state_writer(const database_with_families& database)
+      : batch(*database, database.families()) {}
+
+  state_batch batch;  ///< kept between writes to reuse its memory
+  incoming_snapshots snapshots;
+  /// Held while watched rows are written, so that rows and keys become visible together.
+  std::mutex changed_keys_mutex;
+  std::vector<std::string> changed_keys;
+};
+
 class rocks_state_store final : public state_store {
  public:
   rocks_state_store(std::unique_ptr<rocksdb::DB> database,
@@ -69,12 +83,14 @@ class rocks_state_store final : public state_store {
         error_monitor_(std::move(error_monitor)),
         reading_(reading_options()),
         write_buffer_bytes_(options.write_buffer_bytes),
-        batch_(*database_, database_.families()),
         has_journal_(options.journal_bytes > 0),
-        journal_(options.journal_bytes) {}
+        journal_(options.journal_bytes) {
+    while (writers_.size() < options.writers) writers_.emplace_back(database_);
+  }
 
   std::optional<problem> read_positions();
 
+  std::size_t writers() const override { return writers_.size(); }
   std::optional<std::string> get(family column_family, std::string_view key) const override;
   bool may_contain(family column_family, std::string_view key) const override;
   void scan(const range& rows, const row_visitor& row) const override;
@@ -84,12 +100,18 @@ class rocks_state_store final : public state_store {
   std::vector<table_file> table_files() const override { return list_table_files(*database_); }
   applied_position applied(partition_number partition) const override;
   std::string members(partition_number partition) const override;
-  void watch_index(std::string_view index) override { batch_.watch_index(index); }
+  void watch_index(std::string_view index) override {
+    for (auto& one : writers_) one.batch.watch_index(index);
+  }
   bool has_changed_keys() const override { return has_changed_keys_; }
   std::vector<std::string> take_changed_keys() override {
-    const std::lock_guard lock(changed_keys_mutex_);
     has_changed_keys_ = false;
-    return std::exchange(changed_keys_, {});
+    std::vector<std::string> all;
+    for (auto& one : writers_) {
+      const std::lock_guard lock(one.changed_keys_mutex);
+      std::ranges::move(std::exchange(one.changed_keys, {}), std::back_inserter(all));
+    }
+    return all;
   }
   std::unique_ptr<snapshot_reader> open_snapshot(partition_number partition) const override {
     return make_snapshot_reader(*database_, database_.families(), error_monitor_, partition);
@@ -112,9 +134,12 @@ class rocks_state_store final : public state_store {
   void set_position(partition_number partition, const applied_position& position);
   void set_members(partition_number partition, std::string members);
 
+  state_writer& writer_of(partition_number partition) {
+    return writers_[partition % writers_.size()];
+  }
   bool try_flush();
-  void write_batch();
-  void erase_in_batches(family column_family, const std::string& prefix);
+  void write_batch(state_writer& writer);
+  void erase_in_batches(state_writer& writer, family column_family, const std::string& prefix);
   rocksdb::ColumnFamilyHandle* family_handle(family column_family) const {
     return database_.families().at(column_family);
   }
@@ -123,19 +148,15 @@ class rocks_state_store final : public state_store {
   const std::shared_ptr<io_error_monitor> error_monitor_;
   const rocksdb::ReadOptions reading_;
   const std::size_t write_buffer_bytes_;
-  state_batch batch_;  // the batch is kept between writes to reuse its memory
+  std::deque<state_writer> writers_;
   const bool has_journal_;
   change_journal journal_;
-  /// Keeps writes out between the sync and the flush of a purge, and guards unflushed_bytes_.
-  std::mutex write_mutex_;
-  std::size_t unflushed_bytes_ = 0;
+  /// Writes share this mutex. It keeps them out between a sync and its flush.
+  std::shared_mutex write_mutex_;
+  std::atomic<std::size_t> unflushed_bytes_ = 0;
   /// Guards progress_: the applier writes it, replicas read it.
   mutable std::mutex progress_mutex_;
   std::map<partition_number, partition_progress> progress_;
-  incoming_snapshots incoming_snapshots_;
-  /// Held while watched rows are written, so that rows and keys become visible together.
-  std::mutex changed_keys_mutex_;
-  std::vector<std::string> changed_keys_;
   std::atomic<bool> has_changed_keys_{false};
 };
 
@@ -216,7 +237,9 @@ void rocks_state_store::scan(const range& rows, const row_visitor& row) const {
 // -- writing --------------------------------------------------------------------------------------
 
 void rocks_state_store::apply(std::span<const committed_entries> round) {
-  batch_.clear();
+  if (round.empty()) return;
+  auto& writer = writer_of(round.front().partition);
+  writer.batch.clear();
   std::map<partition_number, applied_position> reached;
   std::map<partition_number, std::string> changed_members;
   for (const auto& entries : round) {
@@ -224,10 +247,10 @@ void rocks_state_store::apply(std::span<const committed_entries> round) {
     const auto before = reached.contains(partition) ? reached[partition] : applied(partition);
     check(entries.index > before.index, "each entry is applied once, in the order of the log");
     write_list changed;
-    batch_.note_changes_in(has_journal_ ? &changed : nullptr);
+    writer.batch.note_changes_in(has_journal_ ? &changed : nullptr);
     for (const auto& list : entries.lists)
-      check(visit(*list, batch_), "a committed write list can be read");
-    batch_.note_changes_in(nullptr);
+      check(visit(*list, writer.batch), "a committed write list can be read");
+    writer.batch.note_changes_in(nullptr);
     // Rows of an interrupted snapshot may hide what a range erases, so these entries leave a gap.
     if (has_journal_ && before.inconsistent_until == 0)
       journal_.add(partition, before.index, entries.index, std::move(changed));
@@ -237,40 +260,41 @@ void rocks_state_store::apply(std::span<const committed_entries> round) {
                           .inconsistent_until = inconsistent ? before.inconsistent_until : 0};
     if (entries.members) changed_members[partition] = *entries.members;
   }
-  if (reached.empty()) return;
-  for (const auto& [partition, position] : reached) batch_.put_position(partition, position);
+  for (const auto& [partition, position] : reached) writer.batch.put_position(partition, position);
   for (const auto& [partition, members] : changed_members)
-    batch_.put_group_members(partition, members);
-  write_batch();
+    writer.batch.put_group_members(partition, members);
+  write_batch(writer);
   for (const auto& [partition, position] : reached) {
     set_position(partition, position);
-    incoming_snapshots_.abort(partition);
+    writer.snapshots.abort(partition);
   }
   for (auto& [partition, members] : changed_members) set_members(partition, std::move(members));
 }
 
 void rocks_state_store::import_rows(std::string_view list) {
-  batch_.clear();
-  check(visit(list, batch_), "imported rows can be read");
-  write_batch();
+  auto& writer = writers_.front();
+  writer.batch.clear();
+  check(visit(list, writer.batch), "imported rows can be read");
+  write_batch(writer);
 }
 
 void rocks_state_store::install_chunk(const snapshot_chunk& chunk) {
+  auto& writer = writer_of(chunk.partition);
   auto position = applied(chunk.partition);
   check(chunk.as_of.index > position.index || has_bug(bug::snapshot_over_newer),
         "a snapshot is newer than the state that it replaces");
   check(chunk.as_of.inconsistent_until == 0, "a snapshot is consistent");
-  incoming_snapshots_.check_next_chunk(chunk);
-  batch_.clear();
-  add_chunk_to_batch(batch_, chunk);
+  writer.snapshots.check_next_chunk(chunk);
+  writer.batch.clear();
+  add_chunk_to_batch(writer.batch, chunk);
   // An interrupted snapshot may have left rows that are newer than those of this snapshot.
   position.inconsistent_until = std::max(position.inconsistent_until, chunk.as_of.index);
   if (chunk.last != 0) {
     position = chunk.as_of;
-    batch_.put_group_members(chunk.partition, chunk.members);
+    writer.batch.put_group_members(chunk.partition, chunk.members);
   }
-  batch_.put_position(chunk.partition, position);
-  write_batch();
+  writer.batch.put_position(chunk.partition, position);
+  write_batch(writer);
   if (chunk.last != 0) set_members(chunk.partition, chunk.members);
   set_position(chunk.partition, position);
 }
@@ -278,12 +302,13 @@ void rocks_state_store::install_chunk(const snapshot_chunk& chunk) {
 /// Deletes the rows in batches and the position last: after a crash in between, the position shows
 /// that there are rows left to drop.
 void rocks_state_store::drop_partition(partition_number partition) {
+  auto& writer = writer_of(partition);
   const auto from = keys::partition_prefix(partition);
   const auto to = keys::prefix_end_key(from);
   const rocksdb::Slice begin = from, end = to;
   // Deleting whole files would not record the watched keys.
-  for (const auto& index : batch_.watched_indexes())
-    erase_in_batches(family::rows, keys::index_row_key(partition, index, ""));
+  for (const auto& index : writer.batch.watched_indexes())
+    erase_in_batches(writer, family::rows, keys::index_row_key(partition, index, ""));
   for (int f = 0; f < family_count; ++f) {
     const auto column_family = static_cast<family>(f);
     // First delete whole table files, which is cheap. This is not atomic, but nothing reads the
@@ -291,34 +316,38 @@ void rocks_state_store::drop_partition(partition_number partition) {
     require_ok(
         rocksdb::DeleteFilesInRange(&*database_, family_handle(column_family), &begin, &end, false),
         "dropping a partition");
-    erase_in_batches(column_family, from);
+    erase_in_batches(writer, column_family, from);
   }
-  batch_.clear();
-  batch_.erase_position(partition);
-  write_batch();
-  incoming_snapshots_.abort(partition);
+  writer.batch.clear();
+  writer.batch.erase_position(partition);
+  write_batch(writer);
+  writer.snapshots.abort(partition);
   std::lock_guard lock(progress_mutex_);
   progress_.erase(partition);
 }
 
-void rocks_state_store::erase_in_batches(family column_family, const std::string& prefix) {
+void rocks_state_store::erase_in_batches(state_writer& writer, family column_family,
+                                         const std::string& prefix) {
   for (bool done = false; !done;) {
-    batch_.clear();
-    done =
-        batch_.erase_at_most(column_family, prefix, keys::prefix_end_key(prefix), drop_batch_rows);
-    write_batch();
+    writer.batch.clear();
+    done = writer.batch.erase_at_most(column_family, prefix, keys::prefix_end_key(prefix),
+                                      drop_batch_rows);
+    write_batch(writer);
   }
 }
 
-void rocks_state_store::write_batch() {
-  auto& finished = batch_.finish();
+void rocks_state_store::write_batch(state_writer& writer) {
+  auto& finished = writer.batch.finish();
   error_monitor_->require_healthy();
-  const std::lock_guard writing(write_mutex_);
-  if (unflushed_bytes_ >= write_buffer_bytes_) try_flush();
-  std::unique_lock lock(changed_keys_mutex_, std::defer_lock);
-  if (const auto& watched = batch_.watched_keys(); !watched.empty()) {
+  if (unflushed_bytes_ >= write_buffer_bytes_) {
+    const std::lock_guard alone(write_mutex_);
+    if (unflushed_bytes_ >= write_buffer_bytes_) try_flush();
+  }
+  const std::shared_lock writing(write_mutex_);
+  std::unique_lock lock(writer.changed_keys_mutex, std::defer_lock);
+  if (const auto& watched = writer.batch.watched_keys(); !watched.empty()) {
     lock.lock();
-    changed_keys_.insert(changed_keys_.end(), watched.begin(), watched.end());
+    writer.changed_keys.insert(writer.changed_keys.end(), watched.begin(), watched.end());
     has_changed_keys_ = true;
   }
   require_ok(database_->Write(rocksdb::WriteOptions{}, &finished), "writing the state");

@@ -38,6 +38,7 @@ struct store_options {
   std::size_t write_buffer_bytes;  ///< bytes between two flushes; log store: at most 16 MiB
   int opening_threads = 16;        ///< threads that open table files; 1: only the calling thread
   std::size_t journal_bytes = 0;   ///< limit of the state's change_journal; 0: it keeps none
+  std::size_t writers = 1;         ///< see `state_store::writers`
 };
 
 /// Consecutive committed entries of one partition.
@@ -96,6 +97,9 @@ class state_store {
   /// sentence for the operator.
   static result<std::unique_ptr<state_store>> open(const store_options& options);
   virtual ~state_store() = default;
+  /// Returns how many threads may write at the same time. Partition p belongs to writer p %
+  /// writers(), and one call may only have partitions of one writer.
+  virtual std::size_t writers() const { return 1; }
 
   /// Returns the value of a key, or nothing if the key does not exist.
   virtual std::optional<std::string> get(family column_family, std::string_view key) const = 0;

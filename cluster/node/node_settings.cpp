@@ -142,7 +142,8 @@ node_options node_options_of(const options& set) {
                       .cache_bytes = set.storage_state_cache_bytes,
                       .write_buffer_bytes = set.storage_state_write_buffer_bytes,
                       .journal_bytes =
-                          set.backup_secret->empty() ? 0 : std::size_t{set.backup_journal_bytes}},
+                          set.backup_secret->empty() ? 0 : std::size_t{set.backup_journal_bytes},
+                      .writers = static_cast<std::size_t>(threads.shards)},
       .actors = actors_options_of(set)};
 }
 
