@@ -60,6 +60,7 @@ add_library(resalehub_cluster STATIC
   node/partition_sizes.cpp
   node/peer_intake.cpp
   node/peer_router_actor.cpp
+  node/push_routes.cpp
   node/replica_age.cpp
   node/request_forwarder.cpp
   node/moves/slot_receiver.cpp

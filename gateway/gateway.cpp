@@ -29,7 +29,7 @@ using loop_timer = boost::asio::basic_waitable_timer<
 
 /// Passes the messages that entities push to all event loops with live connections. Each message is
 /// encoded once, and each loop gets the whole batch in one task.
-class push_broadcaster final : public push_sink {
+class push_broadcaster final : public push_network {
  public:
   explicit push_broadcaster(gateway_services& shared) : shared_(shared) {}
 
@@ -52,6 +52,9 @@ class push_broadcaster final : public push_sink {
       if (loop->channels.connection_count() > 0)
         boost::asio::post(loop->executor, [state = loop.get()] { catch_up_channels(*state); });
   }
+
+  void listen(std::string_view, std::function<void()> then) override { then(); }
+  void stop_listening(std::string_view) override {}
 
  private:
   void recheck_on_all_loops(const user_id& user) {

@@ -168,6 +168,16 @@ class push_sink {
   virtual void on_pushes_lost() {}
 };
 
+/// Publishes to the sinks of all nodes. A push to a channel with a colon in its name may be left
+/// out for a node that does not listen to it. Any thread.
+class push_network : public push_sink {
+ public:
+  /// Calls `then`, from any thread, once each later push to the channel either reaches this node or
+  /// is followed by `on_pushes_lost`. Each call needs its own `stop_listening`.
+  virtual void listen(std::string_view channel, std::function<void()> then) = 0;
+  virtual void stop_listening(std::string_view channel) = 0;
+};
+
 /// An external service, for example a payment provider; it carries out `call_port` effects.
 /// `perform` is called on an actor's thread and must not block. It calls `done` exactly once, from
 /// any thread. A call may be repeated with the same key and must then take effect only once.

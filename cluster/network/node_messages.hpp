@@ -168,10 +168,19 @@ struct leadership_announcement {
   std::optional<instant> served_at = {};  ///< see cluster/node/health/outage_watch.hpp
 };
 
+/// A change of the buckets of channels to which the sender listens (cluster/node/push_routes.hpp).
+struct channel_interest {
+  std::uint64_t number = 0;  ///< the receiver acknowledges this number, unless it is 0
+  bool is_complete = false;  ///< `added` replaces all earlier buckets
+  std::vector<std::uint32_t> added = {};
+  std::vector<std::uint32_t> removed = {};
+};
 /// Entities' notifications for clients that are connected to the receiving node.
 struct remote_pushes {
   std::vector<push> pushes;
   bool missed = false;  ///< earlier pushes to this node were lost
+  std::optional<channel_interest> interest = {};
+  std::uint64_t acknowledged = 0;  ///< the number of a `channel_interest` of the receiver
 };
 
 // -- snapshots of partitions ----------------------------------------------------------------------

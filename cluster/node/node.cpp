@@ -116,7 +116,7 @@ class real_node final : public node {
 
   entity_router& entities() override { return *actors_; }
   const shared_partition_map& map() const override { return actors_->shared_context().map; }
-  push_sink& broadcast() override { return actors_->broadcast(); }
+  push_network& broadcast() override { return actors_->broadcast(); }
   cluster_admin& admin() override { return *actors_; }
   bool ready() const override {
     return actors_->ready() && (ports_.settings == nullptr || ports_.settings->is_loaded());

@@ -72,7 +72,7 @@ class node {
   virtual entity_router& entities() = 0;
   virtual cluster_admin& admin() = 0;
   /// Sends pushes that are not stored to the clients of all nodes. Any thread may use it.
-  virtual push_sink& broadcast() = 0;
+  virtual push_network& broadcast() = 0;
   virtual const shared_partition_map& map() const = 0;
 
   virtual bool ready() const = 0;  ///< returns true if this node should get client requests

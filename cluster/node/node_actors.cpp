@@ -76,14 +76,20 @@ class join_response_sink final : public response_sink {
 
 }  // namespace
 
-/// Sends the pushes of this node's entities to its subscribed clients and to all other nodes, which
-/// pass them to their own clients.
-class node_actors::cluster_push_sink final : public push_sink {
+/// Sends the pushes of this node's entities to its subscribed clients and to the other nodes.
+class node_actors::cluster_push_sink final : public push_network {
  public:
   explicit cluster_push_sink(const node_context& node) : node_(node) {}
   void publish(std::vector<push> batch) override {
     caf::anon_send(node_.peer_router, remote_pushes{.pushes = batch, .missed = false});
     if (node_.ports.watchers) node_.ports.watchers->publish(std::move(batch));
+  }
+  void listen(std::string_view channel, std::function<void()> then) override {
+    caf::anon_send(node_.peer_router,
+                   listener_change{push_routes::bucket_of(channel), std::move(then)});
+  }
+  void stop_listening(std::string_view channel) override {
+    caf::anon_send(node_.peer_router, listener_change{push_routes::bucket_of(channel), {}});
   }
 
  private:

@@ -44,7 +44,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   void list(scan request) override;
   market_parts parts() const override { return context_.options.parts; }
   std::uint32_t cluster_format() const override { return context_.cluster_format; }
-  push_sink& broadcast() const { return *context_.host.pushes; }
+  push_network& broadcast() const { return *pushes_; }
 
   // -- cluster_admin ------------------------------------------------------------------------------
   void request_cluster_status(cluster_status_callback callback) override;
@@ -120,7 +120,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   computed_gauge copy_{context_.counters.all, "resalehub_market_is_copy",
                        "1 while the market is a restored copy, which touches nothing outside.",
                        [this] { return is_copy(local_view()->restore); }};
-  std::unique_ptr<cluster_push_sink> pushes_;
+  std::unique_ptr<push_network> pushes_;
 };
 
 }  // namespace resalehub

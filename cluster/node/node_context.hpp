@@ -45,7 +45,7 @@ struct node_actors_ports {
   log_store* log = nullptr;
   state_store* state = nullptr;
   links* node_links = nullptr;
-  push_sink* watchers = nullptr;  ///< receives all pushes for clients of this node; may be null
+  push_sink* watchers = nullptr;  ///< receives the pushes of `push_network`; may be null
   std::function<const entity_kind*(kind_prefix)> kinds;
   index_rule_lookup index_rules = nullptr;
   std::map<std::string, external_port*> external_ports;

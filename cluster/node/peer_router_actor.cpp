@@ -66,7 +66,7 @@ caf::behavior peer_router_actor::make_behavior() {
             connected_.insert(peer.node);
             node_.clock.on_connected(peer.node);
             node_.publish_view(roster_, connected_);
-            pushes_missed_ = true;
+            pushes_.on_connected(peer.node);
             if (roster_.version > 0) (void)send(peer.node, roster_);
             announce_leaderships(peer.node);
           },
@@ -76,6 +76,7 @@ caf::behavior peer_router_actor::make_behavior() {
             node_.publish_view(roster_, connected_);
             peer_loads_.erase(peer.node);
             formats_.erase(peer.node);
+            pushes_.on_disconnected(peer.node);
             leaders_.clear_node(peer.node);
             idle_.on_peer_disconnected(peer.node);
             update_sleep();
@@ -89,7 +90,11 @@ caf::behavior peer_router_actor::make_behavior() {
             leaders_.clear_leader(redirect.hint.partition, redirect.from);
             learn_leader(redirect.hint);
           },
-          [this](remote_pushes& pushes) { send_to_all(pushes); },
+          [this](const remote_pushes& own) { pushes_.publish(own.pushes); },
+          [this](listener_change& change) {
+            if (change.on_added) pushes_.listen(change.bucket, std::move(change.on_added));
+            else pushes_.stop_listening(change.bucket);
+          },
           [this](kept_backups& backups) {
             node_.backups = std::move(backups);
             node_.publish_operations(roster_);
@@ -113,7 +118,7 @@ void peer_router_actor::tick() {
   for (const auto& one : node_.forwarders)
     if (one.needs_ticks) caf::anon_send(one.actor, forwarder_tick{});
   count_partitions_with_leader();
-  notify_of_missed_pushes();
+  pushes_.tick();
   formats_[node_.options.self] = node_.own_format_report();
   if (ticks_++ % leadership_announcement_ticks != 0) return;
   for (const auto peer : connected_) announce_leaderships(peer);
@@ -148,16 +153,6 @@ void peer_router_actor::advance_format_gate() {
     node_.ports.mark_directory();
 }
 
-/// Notifies clients on this node and on other nodes that may have missed pushes, so that they catch
-/// up.
-void peer_router_actor::notify_of_missed_pushes() {
-  if (std::exchange(pushes_missed_, false) && node_.ports.watchers)
-    node_.ports.watchers->on_pushes_lost();
-  std::erase_if(peers_with_missed_pushes_, [this](node_number peer) {
-    return !connected_.contains(peer) || send(peer, remote_pushes{.pushes = {}, .missed = true});
-  });
-}
-
 void peer_router_actor::count_partitions_with_leader() {
   std::uint32_t count = 0;
   // Chat partitions always count: their outage must not take all nodes out of the load balancer.
@@ -189,14 +184,12 @@ bool peer_router_actor::send(node_number to, const node_message& message) {
 
 void peer_router_actor::learn_leader(const leader_hint& hint) {
   if (!leaders_.update_from_hint(hint)) return;
-  pushes_missed_ = true;  // the old leader may have failed before it sent all its pushes
+  pushes_.note_loss();  // the old leader may have failed before it sent all its pushes
   if (hint.partition == 0) caf::anon_send(node_.controller, hint);
 }
 
 void peer_router_actor::send_to_all(const node_message& message) {
-  const bool pushes = std::holds_alternative<remote_pushes>(message);
-  for (const auto peer : connected_)
-    if (!send(peer, message) && pushes) peers_with_missed_pushes_.insert(peer);
+  for (const auto peer : connected_) (void)send(peer, message);
 }
 
 void peer_router_actor::announce_leaderships(node_number to) {
@@ -258,7 +251,7 @@ void peer_router_actor::update_map(const partition_map& newer) {
   node_.map.update(newer);
   count_partitions_with_leader();
   for (const auto& partition : node_.partitions) caf::anon_send(partition, partition_flush{});
-  pushes_missed_ = true;  // those of the target may overtake the last ones of the source
+  pushes_.note_loss();  // those of the target may overtake the last ones of the source
   if (newer.move) node_.send_to_forwarders(slots_switched{newer.move->target});
 }
 
@@ -307,10 +300,8 @@ void peer_router_actor::handle_message(node_number from, leadership_announcement
     if (hint.node == from) learn_leader(hint);
 }
 
-void peer_router_actor::handle_message(node_number, remote_pushes& pushes) {
-  pushes_missed_ = pushes_missed_ || pushes.missed;
-  if (node_.ports.watchers && !pushes.pushes.empty())
-    node_.ports.watchers->publish(std::move(pushes.pushes));
+void peer_router_actor::handle_message(node_number from, remote_pushes& pushes) {
+  pushes_.receive(from, std::move(pushes));
 }
 
 void peer_router_actor::handle_message(node_number from, node_report& report) {

@@ -1,6 +1,7 @@
 #pragma once
 /// The connection between the actors of this node and the other nodes. Each node has one. It
 ///   - handles the messages of other nodes that peer_intake.hpp does not pass to other actors,
+///   - sends pushes to the nodes that listen to them (push_routes),
 ///   - knows who leads each partition, and keeps the list of nodes and the partition map up to
 ///     date,
 ///   - sends a tick to each partition that is not asleep (idle_partitions).
@@ -17,6 +18,7 @@
 #include "cluster/node/idle_partitions.hpp"
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/node/node_context.hpp"
+#include "cluster/node/push_routes.hpp"
 
 namespace resalehub {
 
@@ -48,6 +50,10 @@ struct message_to_node {
   node_number to;
   node_message message;
 };
+struct listener_change {
+  std::uint32_t bucket;
+  std::function<void()> on_added;  ///< empty if a listener is removed
+};
 struct peer_router_tick {};
 struct cluster_status_request {
   cluster_admin::cluster_status_callback callback;
@@ -78,7 +84,6 @@ class peer_router_actor : public caf::event_based_actor {
   void tick_partitions();
   void update_sleep();
   void advance_format_gate();
-  void notify_of_missed_pushes();
   void count_partitions_with_leader();
   cluster_status current_cluster_status() const;
 
@@ -112,9 +117,7 @@ class peer_router_actor : public caf::event_based_actor {
   roster roster_;
   format_reports formats_;  ///< of this node and connected ones
   std::set<node_number> connected_;
-  /// Peers that have missed a push because the link's queue was full.
-  std::set<node_number> peers_with_missed_pushes_;
-  bool pushes_missed_ = false;  ///< clients of this node may lack pushes of other nodes
+  push_routes pushes_{node_.sender, *node_.ports.clock, node_.ports.watchers};
   clock_state clock_state_ = clock_state::right;  ///< as the partitions last saw it
   int ticks_ = 0;
   bool is_replaced_ = false;
@@ -127,6 +130,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_disconnected)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_message)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::message_to_all)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::message_to_node)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::listener_change)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_router_tick)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::cluster_status_request)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_report_received)

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "gateway/server/await_callback.hpp"
+
 namespace resalehub {
 
 void live_channels::add_connection(subscriber connection) {
@@ -14,16 +16,18 @@ void live_channels::remove_connection(const subscriber& connection) {
   count_.store(connections_.size(), std::memory_order_relaxed);
 }
 
-void live_channels::subscribe(const std::string& channel, subscriber connection) {
+task<void> live_channels::subscribe(const std::string& channel, subscriber connection) {
   auto& subscribers = by_channel_[channel];
-  if (std::find(subscribers.begin(), subscribers.end(), connection) == subscribers.end())
-    subscribers.push_back(std::move(connection));
+  if (std::ranges::find(subscribers, connection) != subscribers.end()) co_return;
+  subscribers.push_back(std::move(connection));
+  const callback_starter listen = [&](auto resume) { network_.listen(channel, std::move(resume)); };
+  co_await await_callback(listen);
 }
 
 void live_channels::unsubscribe(const std::string& channel, const subscriber& connection) {
   const auto found = by_channel_.find(channel);
   if (found == by_channel_.end()) return;
-  std::erase(found->second, connection);
+  if (std::erase(found->second, connection) > 0) network_.stop_listening(channel);
   if (found->second.empty()) by_channel_.erase(found);
 }
 

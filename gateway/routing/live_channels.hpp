@@ -12,7 +12,9 @@
 #include <unordered_set>
 #include <vector>
 
+#include "actors/runtime/request.hpp"
 #include "gateway/auth/access_token.hpp"
+#include "gateway/server/loop.hpp"
 
 namespace resalehub {
 
@@ -44,9 +46,12 @@ class live_channels {
  public:
   using subscriber = std::shared_ptr<channel_subscriber>;
 
+  explicit live_channels(push_network& network) : network_(network) {}
+
   void add_connection(subscriber connection);
   void remove_connection(const subscriber& connection);
-  void subscribe(const std::string& channel, subscriber connection);
+  /// Returns when the other nodes know of the subscription.
+  task<void> subscribe(const std::string& channel, subscriber connection);
   void unsubscribe(const std::string& channel, const subscriber& connection);
 
   void publish(const encoded_pushes& batch);
@@ -59,6 +64,7 @@ class live_channels {
   std::size_t connection_count() const { return count_.load(std::memory_order_relaxed); }
 
  private:
+  push_network& network_;
   std::unordered_map<std::string, std::vector<subscriber>> by_channel_;
   std::unordered_set<subscriber> connections_;
   std::atomic<std::size_t> count_{0};

@@ -60,7 +60,7 @@ struct gateway_ports {
   object_bucket* bucket = nullptr;   ///< null: s3.url is not set
   cluster_admin* cluster = nullptr;  ///< null: the node has no admin listener
   const shared_partition_map& partitions = single_partition_map();
-  push_sink* broadcast = nullptr;  ///< reaches the clients of all nodes; null: only of this one
+  push_network* broadcast = nullptr;  ///< null: pushes reach only the clients of this node
   /// `async_client::send` for the sign-up hook and the OpenID Connect provider; empty without them.
   std::function<void(client_request, std::function<void(result<client_response>)>)> fetch = {};
   /// Asks `resalehub up` for another node. Returns false if it does not run this node.
@@ -111,7 +111,7 @@ struct loop_state {
   loop_executor executor;
   std::shared_ptr<entity_client> entities;
   session_cache sessions;
-  live_channels channels;
+  live_channels channels{*shared.ports.broadcast};
   name_cache names;
   moderation_rules_copy moderation_rules;
   bool catching_up = false;     ///< catch_up_channels() is running

@@ -25,7 +25,7 @@ class event_stream final : public body_stream,
   task<std::string> next() override {
     if (!std::exchange(has_started_, true)) {
       loop_.channels.add_connection(shared_from_this());
-      loop_.channels.subscribe(channel_, shared_from_this());
+      co_await loop_.channels.subscribe(channel_, shared_from_this());
       co_return "retry: 1000\n" + id_line() + "\n";
     }
     if (!may_have_events_) {

@@ -384,7 +384,7 @@ task<live_connection::refusal> live_connection::subscribe(const std::string& cha
     auto& entry = subscriptions_[key];
     entry.replaying = true;
     ++entry.replays;
-    loop_.channels.subscribe(key, shared_from_this());
+    co_await loop_.channels.subscribe(key, shared_from_this());
     if (is_stored) why = co_await replay_stored_messages(channel, after, ref);
     else why = co_await confirm_with_snapshot(channel, ref);
   }
