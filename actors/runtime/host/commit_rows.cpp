@@ -113,17 +113,22 @@ void write_commit(const commit_context& context, const entity_id& entity,
 }
 
 struct row_counter final : write_visitor {
-  void put(family, std::string_view key, std::string_view value) override {
+  void put(family column_family, std::string_view key, std::string_view value) override {
     ++rows;
     bytes += key.size() + value.size();
+    if (column_family != family::rows || indexes.has_range) return;
+    key.remove_prefix(sizeof(keys::partition_number));
+    indexes.hashes.push_back(std::hash<std::string_view>{}(key.substr(0, key.find('\0'))));
   }
   void erase(family column_family, std::string_view key) override { put(column_family, key, {}); }
   void erase_range(family column_family, std::string_view from, std::string_view to) override {
+    if (column_family == family::rows) indexes.has_range = true;
     put(column_family, from, to);
   }
 
   std::uint64_t rows = 0;
   std::uint64_t bytes = 0;
+  written_indexes indexes;
 };
 
 }  // namespace
@@ -220,11 +225,16 @@ std::optional<idempotency_record> read_idempotency_record(
   return std::nullopt;
 }
 
-void count_rows(const write_list& rows, runtime_metrics* metrics) {
+bool written_indexes::may_contain(std::string_view index) const {
+  return has_range || std::ranges::count(hashes, std::hash<std::string_view>{}(index)) > 0;
+}
+
+written_indexes count_rows(const write_list& rows, runtime_metrics* metrics) {
   row_counter counter;
   check(visit(rows.bytes(), counter), "the rows of a batch can be read");
   count(metrics, &runtime_metrics::batch_rows, counter.rows);
   count(metrics, &runtime_metrics::batch_row_bytes, counter.bytes);
+  return std::move(counter.indexes);
 }
 
 }  // namespace resalehub

@@ -67,7 +67,15 @@ std::optional<idempotency_record> read_idempotency_record(
     const state_store& store, keys::partition_number partition,
     const std::vector<std::string>& possible_keys);
 
+/// The indexes whose rows a batch changes.
+struct written_indexes {
+  std::vector<std::size_t> hashes;
+  bool has_range = false;  ///< an erased range may cover any index
+
+  bool may_contain(std::string_view index) const;
+};
+
 /// Adds the puts and erasures in `rows`, and the bytes of their keys and values, to the metrics.
-void count_rows(const write_list& rows, runtime_metrics* metrics);
+written_indexes count_rows(const write_list& rows, runtime_metrics* metrics);
 
 }  // namespace resalehub

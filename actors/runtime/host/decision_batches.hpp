@@ -19,6 +19,7 @@ struct decision_batch {
   std::uint64_t index = 0;   ///< index of the log entry
   write_list rows = {};
   open_histories histories = {};  ///< rows that may still grow; empty once the batch is closed
+  written_indexes indexes = {};   ///< set when the batch is closed
   post_commit_effects effects = {};
   std::size_t chain_steps_started = 0;
   std::vector<std::string> fired_timers = {};  ///< keys of the timer rows that this batch erases
@@ -37,6 +38,13 @@ struct decision_batches {
 
   /// Returns the number of the latest batch that has rows.
   std::uint64_t last() const { return open.number - (open.has_rows() ? 0 : 1); }
+  /// Returns the last log entry that changes rows of the index and is committed but not applied; 0
+  /// if there is none.
+  std::uint64_t last_unapplied_change_of(std::string_view index) const {
+    for (auto batch = in_flight.rbegin(); batch != in_flight.rend(); ++batch)
+      if (batch->number <= committed && batch->indexes.may_contain(index)) return batch->index;
+    return 0;
+  }
   /// Marks the batch as needed, so that the applier starts a round as soon as it is committed.
   void await(std::uint64_t batch) const { awaited = std::max(awaited, batch); }
   /// Returns true if the state store has the batch. Also calls `await`, because every caller waits.

@@ -504,7 +504,7 @@ std::string entity_host::take_batch() {
   batches_.open.effects.last_feed_seq = feed_.last_seq();
   audit_log_.write_rows(batches_.open.rows);
   totals_.write_open_row();
-  count_rows(batches_.open.rows, ports_.metrics);
+  batches_.open.indexes = count_rows(batches_.open.rows, ports_.metrics);
   const auto next = batches_.open.number + 1;
   auto bytes = compress_log_entry(batches_.open.rows.take());
   count(ports_.metrics, &runtime_metrics::batches);
@@ -642,7 +642,10 @@ void entity_host::accept_scan(scan request) {
   }
   if (scans_.size() >= limits_.pending_requests_max)
     return refuse({code::overloaded, "too many scans wait for this partition"});
-  unconfirmed_.push_back(scans_.add(std::move(request), committed_index_, slots_.served()));
+  const auto needed = scan_queue::reads_only_its_index(request)
+                          ? batches_.last_unapplied_change_of(request.index)
+                          : committed_index_;
+  unconfirmed_.push_back(scans_.add(std::move(request), needed, slots_.served()));
 }
 
 }  // namespace resalehub

@@ -38,6 +38,7 @@ std::vector<listed_row> read_index_rows(const state_store& store, keys::partitio
 
 std::uint64_t scan_queue::add(scan request, std::uint64_t committed_index, slot_range slots) {
   const auto number = next_number_++;
+  awaited_index_ = std::max(awaited_index_, committed_index);
   scans_.emplace(
       number,
       waiting_scan{.request = std::move(request), .index = committed_index, .slots = slots});
@@ -55,6 +56,11 @@ void scan_queue::serve_ready_scans(std::uint64_t applied_index) {
     if (waiting.leadership_confirmed && is_applied && !std::exchange(waiting.is_reading, true))
       read_rows_and_respond(number, waiting.request, waiting.slots);
   }
+}
+
+bool scan_queue::reads_only_its_index(const scan& request) {
+  return request.index != audit_index && request.index != totals_index &&
+         !is_personal_data_index(request.index);
 }
 
 bool scan_queue::has_scans_of(slot_range slots) const {

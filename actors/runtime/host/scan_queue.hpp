@@ -27,8 +27,9 @@ class scan_queue {
   /// Call this when the reads are cancelled.
   void refuse_all(const problem& why);
   bool has_scans_of(slot_range slots) const;
-  /// Returns the log index that the newest scan needs; 0 without a scan.
-  std::uint64_t awaited_index() const { return scans_.empty() ? 0 : scans_.rbegin()->second.index; }
+  static bool reads_only_its_index(const scan& request);
+  /// Returns the highest log index that a scan has needed.
+  std::uint64_t awaited_index() const { return awaited_index_; }
   std::size_t size() const { return scans_.size(); }
 
  private:
@@ -45,6 +46,7 @@ class scan_queue {
   const host_ports& ports_;
   background_reads& reads_;
   std::map<std::uint64_t, waiting_scan> scans_;
+  std::uint64_t awaited_index_ = 0;
   /// Scans are numbered from 2^63 and requests from 1, because the leadership is proved for both in
   /// one list of numbers.
   std::uint64_t next_number_ = std::uint64_t{1} << 63;
