@@ -62,6 +62,7 @@ add_library(resalehub_cluster STATIC
   node/peer_router_actor.cpp
   node/push_routes.cpp
   node/replica_age.cpp
+  node/replica_cover.cpp
   node/request_forwarder.cpp
   node/moves/slot_receiver.cpp
   node/moves/slot_sender.cpp

@@ -43,6 +43,7 @@ void resalehub_raft_free(resalehub_raft_group* group);
 
 void resalehub_raft_tick(resalehub_raft_group* group);
 void resalehub_raft_campaign(resalehub_raft_group* group);
+void resalehub_raft_announce_commit(resalehub_raft_group* group);
 /// Handles a message from another member. Invalid messages and messages for others are dropped.
 /// Returns a `raft_finding` of raft_group.hpp.
 uint8_t resalehub_raft_step(resalehub_raft_group* group, const uint8_t* bytes, size_t size);

@@ -10,6 +10,8 @@
 namespace resalehub::search {
 namespace {
 
+constexpr std::array<std::string_view, 3> source_indexes{documents_index, auction::bids_index,
+                                                         slot_ownership_index};
 constexpr std::size_t page_rows = 1000;
 /// A search may have to wait for one step, so this should take about a millisecond.
 constexpr std::size_t changes_per_step = 64;
@@ -37,9 +39,7 @@ problem not_leading_problem() {
 
 index_service::index_service(const index_ports& ports, std::size_t searches_max)
     : ports_(ports), searches_max_(searches_max), build_from_(documents_prefix(0)) {
-  ports_.store.watch_index(documents_index);
-  ports_.store.watch_index(auction::bids_index);
-  ports_.store.watch_index(slot_ownership_index);
+  for (const auto index : source_indexes) ports_.store.watch_index(index);
   schedule_step();
 }
 
@@ -307,6 +307,7 @@ void index_service::search_packed(search_part<std::string> part) {
   if (!unpack(part.wanted, wanted))
     return part.sink->deliver_scan(
         {part.ticket, problem{code::internal, "the search cannot be read"}});
+  std::ranges::copy(part.min_commits, std::back_inserter(wanted.min_commits));
   search({.wanted = std::move(wanted),
           .partitions = std::move(part.partitions),
           .slots = std::move(part.slots),
@@ -323,7 +324,10 @@ index_plugin plugin() {
   const auto make_port = [](entity_router& entities) {
     return std::unique_ptr<external_port>{std::make_unique<search_port>(entities)};
   };
-  return {.make_index = make_index, .port_name = port_name, .make_port = make_port};
+  return {.make_index = make_index,
+          .port_name = port_name,
+          .make_port = make_port,
+          .sources = {source_indexes.begin(), source_indexes.end()}};
 }
 
 }  // namespace resalehub::search

@@ -35,6 +35,7 @@ struct search_part {
   std::shared_ptr<scan_sink> sink;
   /// If set, replaces `index_ports::readable` for this search.
   const std::vector<std::atomic<bool>>* readable = nullptr;
+  std::vector<commit_token> min_commits = {};  ///< the search waits until these are applied
 };
 
 /// The index of the node that receives a scan of this name compares itself with the stored rows.
@@ -59,6 +60,7 @@ struct index_plugin {
   /// Entities search through the port of this name.
   std::string_view port_name = {};
   std::unique_ptr<external_port> (*make_port)(entity_router&) = nullptr;
+  std::vector<std::string_view> sources = {};  ///< the indexes of rows that it follows
 };
 
 }  // namespace resalehub

@@ -138,6 +138,9 @@ struct scan {
   std::optional<replica_query> query = {};
   /// Replaces `slot`: the scan reads this partition, whichever slots it has.
   std::optional<keys::partition_number> partition = {};
+  /// Followers may answer this search, so that fewer nodes are asked. They have each change that
+  /// their leader has sent them.
+  bool accepts_followers = false;
 
   bool reads_one_partition() const { return slot || partition; }
   bool is_linearizable() const { return reads_one_partition() && !accepts_stale; }

@@ -14,7 +14,8 @@ RESALEHUB_DESCRIBE(push, channel, sequence, type, body)
 RESALEHUB_DESCRIBE(applied_position, index, term, inconsistent_until)
 RESALEHUB_DESCRIBE(snapshot_chunk, partition, as_of, column_family, from, to, rows, members, last)
 
-RESALEHUB_DESCRIBE(raft_message_batch, partition, from, to, steps)
+RESALEHUB_DESCRIBE(search_mark, term, index)
+RESALEHUB_DESCRIBE(raft_message_batch, partition, from, to, steps, mark)
 RESALEHUB_DESCRIBE(membership_query, partition, member)
 RESALEHUB_DESCRIBE(membership_ended, partition, member)
 RESALEHUB_DESCRIBE(replica_checksum, partition, member, index, sum)
@@ -26,9 +27,11 @@ RESALEHUB_DESCRIBE(leader_hint, partition, node, term)
 RESALEHUB_DESCRIBE(remote_response, ticket, success, refused, redirect, replayed, commit)
 RESALEHUB_DESCRIBE(remote_responses, answers)
 RESALEHUB_DESCRIBE(remote_scan, ticket, index, from, to, descending, limit, linearizable,
-                   partitions, remaining_ms, search, accepts_stale, query, slot, map_version, slots)
+                   partitions, remaining_ms, search, accepts_stale, query, slot, map_version, slots,
+                   accepts_followers)
 RESALEHUB_DESCRIBE(remote_rows, ticket, rows, refused, redirect, age)
-RESALEHUB_DESCRIBE(leadership_announcement, partitions, load, recent, map_version, clock, served_at)
+RESALEHUB_DESCRIBE(leadership_announcement, partitions, load, recent, map_version, clock, served_at,
+                   searchable)
 RESALEHUB_DESCRIBE(channel_interest, number, is_complete, added, removed)
 RESALEHUB_DESCRIBE(remote_pushes, pushes, missed, interest, acknowledged)
 RESALEHUB_DESCRIBE(snapshot_part, session, number, from, to, chunk)

@@ -29,12 +29,20 @@ namespace resalehub {
 
 // -- Raft -----------------------------------------------------------------------------------------
 
+/// According to the leader of `term`, no entry after `index` changes the results of a search.
+struct search_mark {
+  std::uint64_t term = 0;
+  std::uint64_t index = 0;
+  friend auto operator<=>(const search_mark&, const search_mark&) = default;
+};
+
 /// Raft messages from one member of a partition's group to another, in order.
 struct raft_message_batch {
   keys::partition_number partition = 0;
   member_number from = 0;
   member_number to = 0;
-  std::vector<std::string> steps;  ///< the Raft messages, as raft-rs has encoded them
+  std::vector<std::string> steps;        ///< the Raft messages, as raft-rs has encoded them
+  std::optional<search_mark> mark = {};  ///< only a leader sets it
 };
 
 /// Sent to all nodes by a replica that has had no leader for a long time: it may have been removed
@@ -137,6 +145,7 @@ struct remote_scan {
   std::uint64_t map_version = 0;         ///< the version of the sender's partition map
   /// The slots of each of `partitions` in that map; empty if its version is 0.
   std::vector<slot_range> slots = {};
+  bool accepts_followers = false;
 };
 struct remote_rows {
   std::uint64_t ticket = 0;
@@ -159,6 +168,8 @@ RESALEHUB_DESCRIBE(node_load, node, at, decisions, members_behind, requests)
 
 /// Tells a peer which partitions the sender leads, how busy it is, and its time.
 struct leadership_announcement {
+  static constexpr int interval_ticks = 10;
+
   std::vector<leader_hint> partitions;
   std::optional<node_load> load = {};
   /// For a peer in the same region: the partitions whose stale reads the sender answers, sorted.
@@ -166,6 +177,8 @@ struct leadership_announcement {
   std::uint64_t map_version = 0;  ///< the version of the sender's partition map
   std::optional<clock_reading> clock = {};
   std::optional<instant> served_at = {};  ///< see cluster/node/health/outage_watch.hpp
+  /// The partitions that the sender can search, as their leader or follower.
+  std::optional<std::vector<keys::partition_number>> searchable = {};
 };
 
 /// A change of the buckets of channels to which the sender listens (cluster/node/push_routes.hpp).

@@ -66,6 +66,7 @@ caf::behavior forwarding_actor::make_behavior() {
           },
           [this](peer_disconnected peer) {
             nearby_replicas_.erase(peer.node);
+            searchable_.erase(peer.node);
             forwarder_.on_node_lost(peer.node);
             finish_turn();
           }};
@@ -144,6 +145,9 @@ void forwarding_actor::handle_message(node_number from, leadership_announcement&
   for (const auto& hint : announcement.partitions)
     if (hint.node == from) learn_leader(hint);
   if (announcement.recent) nearby_replicas_[from] = *std::move(announcement.recent);
+  if (!announcement.searchable) return;
+  searchable_[from] = *std::move(announcement.searchable);
+  announced_at_[from] = node_.ports.clock->steady_now();
 }
 
 // -- leaders and replicas -------------------------------------------------------------------------
@@ -154,7 +158,10 @@ void forwarding_actor::on_redirect(node_number from, const leader_hint& hint) {
 }
 
 void forwarding_actor::learn_leader(const leader_hint& hint) {
-  if (leaders_.update_from_hint(hint)) forwarder_.on_leader_found(hint.partition);
+  const auto previous = leaders_.leader(hint.partition);
+  if (!leaders_.update_from_hint(hint)) return;
+  searchable_.erase(previous);  // it may have gone silent
+  forwarder_.on_leader_found(hint.partition);
 }
 
 node_number forwarding_actor::nearby_replica(keys::partition_number partition) const {
@@ -162,6 +169,15 @@ node_number forwarding_actor::nearby_replica(keys::partition_number partition) c
   for (const auto& [peer, partitions] : nearby_replicas_)
     if (std::ranges::binary_search(partitions, partition)) return peer;
   return 0;
+}
+
+const partitions_by_node& forwarding_actor::searchable_replicas() {
+  const auto now = node_.ports.clock->steady_now();
+  for (const auto& [peer, at] : announced_at_)
+    if (now - at > node_.options.tick * leadership_announcement::interval_ticks * 3 / 2)
+      searchable_.erase(peer);
+  searchable_[node_.options.self] = node_.searchable_partitions();
+  return searchable_;
 }
 
 }  // namespace resalehub

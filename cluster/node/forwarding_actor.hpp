@@ -38,6 +38,7 @@ class forwarding_actor : public caf::event_based_actor, private request_forwarde
     return node_.readable[partition].load(std::memory_order_relaxed);
   }
   node_number nearby_replica(keys::partition_number partition) const override;
+  const partitions_by_node& searchable_replicas() override;
   bool send(node_number to, const node_message& message) override {
     return node_.sender.send(to, lane::urgent, message);
   }
@@ -59,7 +60,10 @@ class forwarding_actor : public caf::event_based_actor, private request_forwarde
   request_forwarder forwarder_;
   std::shared_ptr<scan_sink> own_rows_;
   /// The last `leadership_announcement::recent` of each connected peer.
-  std::map<node_number, std::vector<keys::partition_number>> nearby_replicas_;
+  partitions_by_node nearby_replicas_;
+  /// The same for `searchable`, and the times of these announcements.
+  partitions_by_node searchable_;
+  std::map<node_number, steady_instant> announced_at_;
 };
 
 }  // namespace resalehub

@@ -68,7 +68,10 @@ node_context::node_context(const node_actors_options& given_options,
       limits(options.limits),
       partition_queues(partitions_max),
       leads(partitions_max),
-      readable(partitions_max) {
+      readable(partitions_max),
+      searchable(partitions_max),
+      entries_for_searches(partitions_max),
+      entries_awaited(partitions_max) {
   host.parts = options.parts;
   host.settings = ports.settings;
   host.guard = &clock;
@@ -221,22 +224,47 @@ void node_context::send_to_forwarder(scan request) {
   send_or_refuse(to, forwarding_queue, limits.pending_requests_max, std::move(request));
 }
 
+std::vector<keys::partition_number> node_context::searchable_partitions() const {
+  std::vector<keys::partition_number> found;
+  if (!is_index_built() || counters.damaged != 0) return found;
+  for (keys::partition_number p = 0; p < partitions.size(); ++p)
+    if (searchable[p]) found.push_back(p);
+  return found;
+}
+
+/// Returns the entries that the search needs and that are not applied. A follower hurries the
+/// applier when it learns that its entry is committed.
+std::vector<commit_token> node_context::await_entries_for_search(const remote_scan& request) {
+  std::vector<commit_token> missing;
+  for (const auto partition : request.partitions) {
+    const auto index = partition < partitions_max ? entries_for_searches[partition].load() : 0;
+    if (index <= ports.state->applied(partition).index) continue;
+    entries_awaited[partition] = index;
+    missing.push_back({.partition = partition, .index = index});
+  }
+  return missing;
+}
+
 /// Waits for the applier first, so that the list or search has every change that this node has
-/// acknowledged.
+/// acknowledged. A search that accepts followers waits only for the entries that concern it.
 void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink) {
   if (list_queue.load() >= limits.pending_requests_max)
     return sink->deliver_scan(
         {request.ticket, problem{code::overloaded, "too many lists wait for the disk"}});
-  if (has_bug(bug::list_misses_waiting_rows))
-    return read_local_rows(std::move(request), std::move(sink));
+  std::vector<commit_token> missing;
+  if (request.accepts_followers) missing = await_entries_for_search(request);
+  if ((request.accepts_followers && missing.empty()) || has_bug(bug::list_misses_waiting_rows))
+    return read_local_rows(std::move(request), std::move(sink), {});
   ++list_queue;
-  state_applier->hurry([this, request = std::move(request), sink = std::move(sink)]() mutable {
-    --list_queue;
-    read_local_rows(std::move(request), std::move(sink));
-  });
+  state_applier->hurry(
+      [this, missing, request = std::move(request), sink = std::move(sink)]() mutable {
+        --list_queue;
+        read_local_rows(std::move(request), std::move(sink), std::move(missing));
+      });
 }
 
-void node_context::read_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink) {
+void node_context::read_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink,
+                                   std::vector<commit_token> min_commits) {
   const bool is_stale = request.accepts_stale && ages.is_enabled();
   const auto* usable = is_stale ? &ages.intact() : &readable;
   if (is_stale) {
@@ -260,7 +288,8 @@ void node_context::read_local_rows(remote_scan request, std::shared_ptr<scan_sin
          .deadline = ports.clock->steady_now() + milliseconds{request.remaining_ms},
          .ticket = request.ticket,
          .sink = std::move(sink),
-         .readable = usable});
+         .readable = request.accepts_followers ? &searchable : usable,
+         .min_commits = std::move(min_commits)});
   }
   ++list_queue;
   reader->submit([this, usable, request = std::move(request),

@@ -142,6 +142,7 @@ struct node_context {
   bool answers_stale_reads(keys::partition_number partition) const {
     return ages.age_of(partition) && is_index_built();
   }
+  std::vector<keys::partition_number> searchable_partitions() const;
   format_report own_format_report() const;
   void report_damage(const std::string& sentence);
   /// Returns true if the node is damaged, and each of its replicas has two other voters, all of
@@ -186,6 +187,11 @@ struct node_context {
   std::vector<std::atomic<bool>> leads;
   /// For each partition: true if its rows on this node are up to date.
   std::vector<std::atomic<bool>> readable;
+  /// For each partition: whether `replica::entry_for_searches` has a value, that value, and the
+  /// last such entry for which a search has waited.
+  std::vector<std::atomic<bool>> searchable;
+  std::vector<std::atomic<std::uint64_t>> entries_for_searches;
+  std::vector<std::atomic<std::uint64_t>> entries_awaited;
   replica_ages ages{readable.size(), options.read_age_max, *ports.clock};
   /// The number of partitions whose leader this node can reach.
   std::atomic<std::uint32_t> partitions_with_leader{0};
@@ -208,7 +214,9 @@ struct node_context {
   std::unique_ptr<state_reader> reader;
 
  private:
-  void read_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink);
+  std::vector<commit_token> await_entries_for_search(const remote_scan& request);
+  void read_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink,
+                       std::vector<commit_token> min_commits);
 
   std::shared_ptr<const local_cluster_view> view_;
   operating_pointer operations_;

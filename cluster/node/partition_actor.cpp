@@ -125,6 +125,7 @@ caf::message_handler partition_actor::raft_behavior() {
   return {[this](raft_message_batch& batch) {
             if (!accepts_raft_messages()) return;
             replica_.receive(batch);
+            if (batch.mark) publish_entry_for_searches();
             request_flush();
           },
           [this](snapshot_part& part) {
@@ -327,7 +328,9 @@ void partition_actor::flush() {
       confirm_leadership();
       replica_.process_ready();
     }
-    if (host_.waits_for_applier() || backup_.is_paused()) replica_.hurry_applier();
+    if (host_.waits_for_applier() || backup_.is_paused() ||
+        node_.entries_awaited[number_] > replica_.applied_index())
+      replica_.hurry_applier();
     age_.publish(replica_.applied_index());
   }
   if (is_stalled_ != replica_.is_stalled()) {
@@ -341,8 +344,15 @@ void partition_actor::flush() {
     has_more = waves_.has_waiting_commands();
   }
   node_.readable[number_].store(replica_.can_serve_scans(), std::memory_order_relaxed);
+  publish_entry_for_searches();
   host_.deliver_responses();
   report_idleness();
+}
+
+void partition_actor::publish_entry_for_searches() {
+  const auto entry = replica_.entry_for_searches();
+  node_.entries_for_searches[number_] = entry.value_or(0);
+  node_.searchable[number_] = entry && accepts_raft_messages();
 }
 
 /// Proposes the decisions that the host has gathered as one log entry. While an earlier entry is
@@ -366,6 +376,9 @@ void partition_actor::propose() {
   if (const auto index = replica_.propose(unproposed_)) {
     unproposed_.clear();
     backup_.on_proposed(*index);
+    const auto& written = host_.batches().in_flight.back().indexes;
+    for (const auto source : node_.ports.index.sources)
+      if (written.may_contain(source)) replica_.mark_for_searches(*index);
     host_.on_proposed(*index);
   }  // if the group refused the entry, the next flush tries again
 }

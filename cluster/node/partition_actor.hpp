@@ -109,6 +109,7 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   void tick();
   void request_flush();
   void flush();
+  void publish_entry_for_searches();
   void propose();
   void propose_batch_if_full();
   void confirm_leadership();
@@ -136,6 +137,7 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   void on_read_confirmed(const read_confirmation& read) override;
   void on_rows_invalidated() override {
     age_.invalidate();
+    node_.searchable[number_] = false;
     comparison_.cancel();
   }
   std::function<void()> on_comparison_mark(std::uint64_t index) override {

@@ -14,9 +14,6 @@
 namespace resalehub {
 namespace {
 
-/// Leaderships are announced again at this interval, in case an announcement was lost.
-constexpr int leadership_announcement_ticks = 10;
-
 std::optional<node_load> read_own_load(const node_context& node) {
   if (node.ports.api_durations == nullptr) return std::nullopt;
   node_load load{.node = node.options.join_request.name,
@@ -120,7 +117,7 @@ void peer_router_actor::tick() {
   count_partitions_with_leader();
   pushes_.tick();
   formats_[node_.options.self] = node_.own_format_report();
-  if (ticks_++ % leadership_announcement_ticks != 0) return;
+  if (ticks_++ % leadership_announcement::interval_ticks != 0) return;
   for (const auto peer : connected_) announce_leaderships(peer);
   advance_format_gate();
 }
@@ -200,6 +197,7 @@ void peer_router_actor::announce_leaderships(node_number to) {
   announcement.load = read_own_load(node_);
   announcement.clock = node_.clock.own_reading();
   announcement.served_at = node_.outages.served_at();
+  announcement.searchable = node_.searchable_partitions();
   if (node_.ages.is_enabled() && is_in_own_region(to)) {
     announcement.recent.emplace();
     for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)

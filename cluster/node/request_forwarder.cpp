@@ -193,7 +193,7 @@ void request_forwarder::route_scan(scan request) {
   auto& list = lists_[number];
   list.share = shares_.add(kind);
   list.leader_deadline = ports_.clock->steady_now() + leader_wait_;
-  list.needs_leaders = !request.accepts_stale;
+  list.needs_leaders = !request.accepts_stale && !request.accepts_followers;
   list.request = std::move(request);
   send_scan_parts(number);
 }
@@ -220,10 +220,13 @@ void request_forwarder::plan_scan(forwarded_scan& list) {
 void request_forwarder::send_scan_parts(std::uint64_t number) {
   auto& list = lists_.at(number);
   if (!list.map || list.map->version != ports_.map->version()) plan_scan(list);
-  std::map<node_number, std::vector<keys::partition_number>> by_node;
+  partitions_by_node by_node;
+  if (list.request.accepts_followers && !list.needs_leaders)
+    by_node = cover_partitions(list.waiting, owner_.searchable_replicas(), self_, number);
   for (const auto partition : std::exchange(list.waiting, {})) {
     const auto leader = leaders_.leader(partition);
-    const auto nearby = list.needs_leaders ? 0 : owner_.nearby_replica(partition);
+    const auto nearby =
+        list.needs_leaders || !list.request.accepts_stale ? 0 : owner_.nearby_replica(partition);
     const bool here = !list.request.is_linearizable() && owner_.can_scan_locally(partition);
     if (nearby != 0) by_node[nearby].push_back(partition);
     else if (here) by_node[self_].push_back(partition);
@@ -263,13 +266,16 @@ void request_forwarder::send_scan_part(std::uint64_t number, node_number node,
                          .query = request.query,
                          .slot = request.slot,
                          .map_version = list.map->version,
-                         .slots = std::move(slots)};
+                         .slots = std::move(slots),
+                         .accepts_followers = request.accepts_followers && !list.needs_leaders};
   if (node != self_ && !owner_.send(node, part)) {
     list.waiting.insert(list.waiting.end(), part.partitions.begin(), part.partitions.end());
     return;
   }
-  list.parts.emplace(part.ticket,
-                     scan_part{.node = node, .partitions = part.partitions, .sent_at = now});
+  list.parts.emplace(part.ticket, scan_part{.node = node,
+                                            .partitions = part.partitions,
+                                            .sent_at = now,
+                                            .accepts_followers = part.accepts_followers});
   list_of_part_.emplace(part.ticket, number);
   if (node == self_) owner_.scan_local_replicas(part);
 }
@@ -300,10 +306,15 @@ void request_forwarder::receive(remote_rows rows) {
     return retry_scan_part_later(rows.ticket);
   }
   if (rows.refused) {
-    if (is_replica_behind(*rows.refused) && is_from_follower(list.parts.at(rows.ticket)) &&
-        list.request.accepts_stale) {
-      list.needs_leaders = true;
-      return retry_scan_part_later(rows.ticket);
+    const bool had_choice =
+        list.request.accepts_followers
+            ? list.parts.at(rows.ticket).accepts_followers
+            : list.request.accepts_stale && is_from_follower(list.parts.at(rows.ticket));
+    if (had_choice && is_replica_behind(*rows.refused)) {
+      const bool is_first = !std::exchange(list.needs_leaders, true);
+      retry_scan_part_later(rows.ticket);
+      if (is_first) send_scan_parts(number);
+      return;
     }
     if (rows.refused->code == code::shard_unavailable) return retry_scan_part_later(rows.ticket);
     return respond_to_scan(number, std::move(*rows.refused));

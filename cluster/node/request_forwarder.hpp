@@ -18,6 +18,7 @@
 #include "actors/runtime/host/response_batches.hpp"
 #include "actors/runtime/host_ports.hpp"
 #include "cluster/node/leader_directory.hpp"
+#include "cluster/node/replica_cover.hpp"
 
 namespace resalehub {
 
@@ -34,6 +35,8 @@ class request_forwarder_owner {
   virtual bool can_scan_locally(keys::partition_number partition) const = 0;
   /// Returns this node or another one of its region that answers stale reads; 0 if there is none.
   virtual node_number nearby_replica(keys::partition_number partition) const = 0;
+  /// Returns the partitions that this node and each reachable one can search.
+  virtual const partitions_by_node& searchable_replicas() = 0;
   virtual bool send(node_number to, const node_message& message) = 0;
 };
 
@@ -80,6 +83,7 @@ class request_forwarder {
     node_number node;
     std::vector<keys::partition_number> partitions;
     steady_instant sent_at;
+    bool accepts_followers;
   };
   struct forwarded_scan {
     scan request;
@@ -87,7 +91,7 @@ class request_forwarder {
     std::vector<listed_row> rows;
     std::map<std::uint64_t, scan_part> parts;     ///< the scan's unanswered parts, by ticket
     std::vector<keys::partition_number> waiting;  ///< partitions that no node can scan now
-    bool needs_leaders = false;                   ///< false while nearby replicas may answer
+    bool needs_leaders = false;                   ///< false while followers may answer
     data_age age;
     queue_shares::entry share;
     /// All parts use this map, so that together they read each slot once.

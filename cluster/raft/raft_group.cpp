@@ -152,6 +152,7 @@ class raft_rs_group final : public raft_group {
 
   void tick() override { resalehub_raft_tick(core_.get()); }
   void campaign() override { resalehub_raft_campaign(core_.get()); }
+  void announce_commit() override { resalehub_raft_announce_commit(core_.get()); }
   raft_finding step(std::string_view message) override {
     return raft_finding{resalehub_raft_step(core_.get(), as_bytes(message), message.size())};
   }

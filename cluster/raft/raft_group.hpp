@@ -129,6 +129,8 @@ class raft_group {
   /// Starts an election at once. Used for a group with one member, which need not wait for the
   /// election timeout.
   virtual void campaign() = 0;
+  /// Lets a leader send its commit index now, instead of with the next entries or heartbeat.
+  virtual void announce_commit() = 0;
   /// Handles a message from another member. Invalid messages are dropped.
   virtual raft_finding step(std::string_view message) = 0;
   /// Returns the new entry's index, or nothing if this member does not lead, is transferring its

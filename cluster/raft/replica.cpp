@@ -220,6 +220,7 @@ void replica::tick() {
   if (std::ssize(recent_log_ends_) > options_.timing.election_ticks / 2 + 1)
     recent_log_ends_.pop_front();
   silent_ticks_ = is_leader() ? 0 : silent_ticks_ + 1;
+  unapplied_mark_ticks_ = applied_ < search_mark_.index ? unapplied_mark_ticks_ + 1 : 0;
   stalled_ticks_ = is_leader() && committed_ < group_->last_index() ? stalled_ticks_ + 1 : 0;
 }
 
@@ -256,6 +257,7 @@ void replica::receive(const raft_message_batch& batch) {
   // Only messages of the leader reset `silent_ticks_`: other members that were removed keep
   // sending, too.
   if (node_of(batch.from) == known_leader_.node) silent_ticks_ = early_ticks_ = 0;
+  if (batch.mark) search_mark_ = std::max(search_mark_, *batch.mark);
   for (const auto& step : batch.steps)
     if (group_) react_to(group_->step(step), batch.from);
 }
@@ -297,6 +299,7 @@ void replica::receive(snapshot_part part) {
     return snapshot_receiver::send_outcome(*ports_.sender, part, snapshot_outcome::arrived);
   }
   owner_.on_rows_invalidated();
+  newest_snapshot_ = std::max(newest_snapshot_, as_of.index);
   snapshot_in_.receive(std::move(part), committed_);
 }
 
@@ -346,6 +349,7 @@ void replica::on_applied(const applied_notice& notice) {
     return install_snapshot(snapshot_in_.newest_chunk());
   if (notice.index > applied_) {
     applied_ = notice.index;
+    unapplied_mark_ticks_ = 0;
     group_->confirm_applied(applied_);
     owner_.on_applied(applied_);
     start_leading_if_caught_up();
@@ -441,6 +445,7 @@ void replica::send_raft_messages(raft_ready& ready) {
                              .from = member_,
                              .to = ready.messages[first].to,
                              .steps = {}};
+    if (leading_) batch.mark = search_mark_;
     std::size_t next = first;
     std::size_t bytes = 0;
     for (; next < ready.messages.size() && ready.messages[next].to == batch.to; ++next) {
@@ -501,6 +506,8 @@ void replica::apply_committed(raft_ready& ready) {
                                                .members = {},
                                                .on_written = std::move(on_written)});
   }
+  if (leading_ && committed_ < search_mark_.index && search_mark_.index <= entries.index)
+    group_->announce_commit();
   committed_ = entries.index;
   stalled_ticks_ = 0;
   if (ready.members) {
@@ -548,6 +555,7 @@ void replica::start_leading_if_caught_up() {
   const bool behind = applied_ < committed_ || group_->term_of(applied_) != group_->term();
   if (behind && !has_bug(bug::leads_before_applying)) return;
   leading_ = true;
+  search_mark_ = {.term = group_->term(), .index = committed_};
   owner_.on_started_leading();
 }
 
@@ -570,6 +578,7 @@ std::optional<std::vector<node_number>> replica::peers_if_idle() const {
   std::vector<node_number> peers;
   if (!group_) return peers;
   if (has_pending_appends() || committed_ != group_->last_index()) return std::nullopt;
+  if (search_mark_.term == known_leader_.term && applied_ < search_mark_.index) return std::nullopt;
   if (role_ == raft_role::follower && known_leader_.node != 0)
     return std::vector{known_leader_.node};
   if (!leading_ || group_->is_transferring_leadership() || snapshots_out_.is_sending())
@@ -579,6 +588,19 @@ std::optional<std::vector<node_number>> replica::peers_if_idle() const {
     peers.push_back(node_of(other.member));
   }
   return peers;
+}
+
+std::optional<std::uint64_t> replica::entry_for_searches() const {
+  if (leading_) return std::min(search_mark_.index, committed_);
+  if (!group_ || role_ != raft_role::follower || known_leader_.node == 0 ||
+      search_mark_.term != known_leader_.term)
+    return std::nullopt;
+  const bool is_consistent =
+      applied_ > 0 && applied_ >= std::max(inconsistent_until_, newest_snapshot_);
+  const bool keeps_up =
+      search_mark_.index <= group_->last_index() &&
+      std::max(silent_ticks_, unapplied_mark_ticks_) < options_.timing.election_ticks;
+  return is_consistent && keeps_up ? std::optional{search_mark_.index} : std::nullopt;
 }
 
 std::optional<group_report> replica::make_group_report() const {

@@ -91,6 +91,8 @@ class replica {
   /// Proposes a log entry. Returns its index, or nothing if the group accepts none now (see
   /// raft_group).
   std::optional<std::uint64_t> propose(std::string_view bytes);
+  /// Call this when the entry that was just proposed changes the results of searches.
+  void mark_for_searches(std::uint64_t index) { search_mark_.index = index; }
   /// The mark is an entry without data that is not the first of its term.
   void propose_comparison_mark() { (void)propose({}); }
   /// Asks the group to confirm the leadership for a read. Returns false if it cannot do so now.
@@ -117,6 +119,9 @@ class replica {
   /// Returns true if lists may be read from this node's rows. Only a leader knows that its rows are
   /// complete.
   bool can_serve_scans() const { return leading_; }
+  /// Returns the entry that must be applied before this replica answers a search. Returns nothing
+  /// if it should answer none: it has no leader, or is behind.
+  std::optional<std::uint64_t> entry_for_searches() const;
   std::uint64_t applied_index() const { return applied_; }
   std::uint64_t term() const { return known_leader_.term; }
   member_number member() const { return member_; }
@@ -184,6 +189,8 @@ class replica {
   int silent_ticks_ = 0;   ///< ticks since the last message from the leader
   int early_ticks_ = 0;    ///< by which this member's election may be too early for other voters
   int stalled_ticks_ = 0;  ///< ticks for which a leader has waited for its next commit
+  search_mark search_mark_;
+  int unapplied_mark_ticks_ = 0;  ///< ticks without progress of the applier towards `search_mark_`
   int pending_appends_ = 0;
   /// Number of log appends that were pending when the Raft group was closed or restarted. Their
   /// completion is ignored.
@@ -197,6 +204,8 @@ class replica {
   std::uint64_t state_synced_ = 0;  ///< the state on disk contains all entries up to this one
   /// After an incomplete snapshot, the rows are inconsistent until this log index is applied.
   std::uint64_t inconsistent_until_ = 0;
+  std::uint64_t newest_snapshot_ =
+      0;                   ///< the same, but known before the applier has written a chunk
   bool retiring_ = false;  ///< a member's retirement is being synced; its rows still exist
   std::uint64_t pending_drops_ = 0;
 };

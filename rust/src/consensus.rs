@@ -78,6 +78,11 @@ pub extern "C" fn resalehub_raft_campaign(group: *mut Guarded) {
 }
 
 #[no_mangle]
+pub extern "C" fn resalehub_raft_announce_commit(group: *mut Guarded) {
+    guard(group, |inner| inner.announce_commit())
+}
+
+#[no_mangle]
 pub unsafe extern "C" fn resalehub_raft_step(
     group: *mut Guarded,
     bytes: *const u8,

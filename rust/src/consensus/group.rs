@@ -92,6 +92,12 @@ impl Group {
         }
     }
 
+    pub fn announce_commit(&mut self) {
+        if self.is_leader() {
+            self.core.raft.bcast_append();
+        }
+    }
+
     pub fn step(&mut self, bytes: &[u8]) -> Finding {
         let Ok(mut message) = Message::decode(bytes) else { return Finding::Nothing };
         let raft = &self.core.raft;

@@ -22,6 +22,8 @@ struct recording_owner final : request_forwarder_owner {
   void scan_local_replicas(const remote_scan&) override {}
   bool can_scan_locally(keys::partition_number) const override { return false; }
   node_number nearby_replica(keys::partition_number) const override { return third; }
+  partitions_by_node searchable{{third, {0}}};
+  const partitions_by_node& searchable_replicas() override { return searchable; }
   bool send(node_number to, const node_message& message) override {
     if (links_full) return false;
     if (const auto* one = std::get_if<remote_request>(&message))

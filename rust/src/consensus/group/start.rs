@@ -30,7 +30,7 @@ pub fn read_start(bytes: &[u8]) -> Start {
         batch_append: false,
         read_only_option: ReadOnlyOption::Safe,
         // Followers learn of a commit with the next entries or heartbeat. Separate messages would
-        // double the traffic, and nobody reads from followers.
+        // double the traffic, so only `announce_commit` sends them.
         skip_bcast_commit: true,
         ..Default::default()
     };
