@@ -195,6 +195,8 @@ struct node_context {
   replica_ages ages{readable.size(), options.read_age_max, *ports.clock};
   /// The number of partitions whose leader this node can reach.
   std::atomic<std::uint32_t> partitions_with_leader{0};
+  /// The number of partitions among which this node divides the memory for entities.
+  std::atomic<std::size_t> led_with_slots{0};
   /// True once the controller has answered this node's announcement of its current addresses.
   std::atomic<bool> registered{false};
   std::atomic<bool> active{true};  ///< false: an operator drains or has removed this node

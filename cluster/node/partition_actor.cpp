@@ -275,7 +275,6 @@ void partition_actor::advance_move() {
   if (map_version_ != node_.map.version()) {
     const auto map = node_.map.current();
     map_version_ = map->version;
-    host_.set_memory_budget(node_.options.entities_memory_bytes / map->used_count());
     if (!map->move || map->move->source != number_) sender_.reset();
     else if (!sender_ || sender_->move_version() != map->move->version)
       sender_.emplace(*map->move, replica_.term(), host_, node_, read_ports_of(node_, number_));
@@ -319,6 +318,8 @@ void partition_actor::request_flush() {
 
 void partition_actor::flush() {
   if (accepts_requests()) advance_move();
+  if (const std::size_t led = node_.led_with_slots; std::exchange(memory_shares_, led) != led)
+    host_.set_memory_budget(node_.options.entities_memory_bytes / std::max<std::size_t>(led, 1));
   if (replica_.has_raft_group()) {
     propose();
     confirm_leadership();

@@ -192,6 +192,7 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   std::deque<request_envelope> held_requests_;
   std::deque<scan> held_scans_;
   std::uint64_t requests_since_report_ = 0;
+  std::size_t memory_shares_ = 0;  ///< `led_with_slots`, when the host last got its budget
   int leaderless_ticks_ = 0;
   int ticks_without_work_ = 0;      ///< counted up to the election timeout
   std::optional<idle_state> idle_;  ///< as it was last reported

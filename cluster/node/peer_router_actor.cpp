@@ -116,6 +116,7 @@ void peer_router_actor::tick() {
     if (one.needs_ticks) caf::anon_send(one.actor, forwarder_tick{});
   count_partitions_with_leader();
   pushes_.tick();
+  divide_entity_memory();
   formats_[node_.options.self] = node_.own_format_report();
   if (ticks_++ % leadership_announcement::interval_ticks != 0) return;
   for (const auto peer : connected_) announce_leaderships(peer);
@@ -148,6 +149,16 @@ void peer_router_actor::advance_format_gate() {
   const auto& own = formats_.at(node_.options.self);
   if (own.directory < own.program && should_mark_directory(own.program, roster_, formats_))
     node_.ports.mark_directory();
+}
+
+void peer_router_actor::divide_entity_memory() {
+  const auto map = node_.map.current();
+  std::size_t led = 0;
+  for (std::size_t p = 0; p < map->ranges.size(); ++p)
+    led += node_.leads[p] && !map->ranges[p].empty();
+  if (node_.led_with_slots.exchange(led) >= led) return;
+  // A sleeping leader has to notice that its share is smaller.
+  for (const auto& partition : node_.partitions) caf::anon_send(partition, partition_flush{});
 }
 
 void peer_router_actor::count_partitions_with_leader() {

@@ -84,6 +84,7 @@ class peer_router_actor : public caf::event_based_actor {
   void tick_partitions();
   void update_sleep();
   void advance_format_gate();
+  void divide_entity_memory();
   void count_partitions_with_leader();
   cluster_status current_cluster_status() const;
 

@@ -79,8 +79,7 @@ void entity_cache::spawn(const entity_id& id, cached_entity& slot, stored_entity
   partition_.monitor(actor);
   by_address_.emplace(actor.address(), id);
   slot.actor = std::move(actor);
-  set_entity_bytes(
-      slot, entity_overhead_bytes + 2 * (stored_size.record_bytes + stored_size.event_bytes));
+  set_entity_bytes(slot, estimate_bytes(stored_size.record_bytes + stored_size.event_bytes));
   count(ports_.metrics, &runtime_metrics::entities_loaded);
   count(ports_.metrics, &runtime_metrics::entity_loads);
 }
@@ -88,6 +87,10 @@ void entity_cache::spawn(const entity_id& id, cached_entity& slot, stored_entity
 cached_entity* entity_cache::find(const entity_id& id) {
   auto found = slots_.find(id);
   return found == slots_.end() ? nullptr : &found->second;
+}
+
+std::size_t entity_cache::estimate_bytes(std::size_t stored_bytes) {
+  return entity_overhead_bytes + 2 * stored_bytes;
 }
 
 void entity_cache::set_entity_bytes(cached_entity& slot, std::size_t bytes) {

@@ -53,6 +53,8 @@ class entity_cache {
   /// `on_loaded` or `take_reloadable_entities` reports the entity later.
   bool load(const entity_id& id, cached_entity& slot, std::uint64_t applied_batch);
   cached_entity* find(const entity_id& id);
+  /// Returns the memory of an entity whose stored state and later events have this size.
+  static std::size_t estimate_bytes(std::size_t stored_bytes);
   void set_entity_bytes(cached_entity& slot, std::size_t bytes);
 
   /// Call this when an actor has terminated. Returns its entity if the actor has failed, or nothing

@@ -378,7 +378,9 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
   slot.last_batch = batches_.open.number;
   std::size_t event_bytes = 0;
   for (const auto& event : decision.events) event_bytes += event.size();
-  entities_.set_entity_bytes(slot, slot.bytes + 2 * event_bytes);
+  entities_.set_entity_bytes(slot, response.snapshot.empty()
+                                       ? slot.bytes + 2 * event_bytes
+                                       : entity_cache::estimate_bytes(response.snapshot.size()));
 
   erase_triggering_row(entry);
   if (reply) {

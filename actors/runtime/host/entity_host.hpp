@@ -127,7 +127,10 @@ class entity_host {
   const decision_batches& batches() const { return batches_; }
   partition_feed& feed() { return feed_; }
   fill_sweep& fill() { return fill_; }
-  void set_memory_budget(std::size_t bytes) { entities_.set_memory_budget(bytes); }
+  void set_memory_budget(std::size_t bytes) {
+    entities_.set_memory_budget(bytes);
+    entities_.evict_over_budget(batches_.applied);
+  }
 
  private:
   bool is_too_busy_for(const request_envelope& request) const;
