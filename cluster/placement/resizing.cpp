@@ -1,16 +1,12 @@
 #include "cluster/placement/resizing.hpp"
 
 #include <algorithm>
-#include <bit>
 #include <set>
 #include <utility>
 
 namespace resalehub::placement {
 namespace {
 
-/// Up to this many shares of a range are equal. Further ones are made by halving, because equal
-/// shares would move nearly all data for each new worker.
-constexpr std::uint32_t equal_shares_max = 8;
 /// A partition is too busy from this percentage of a worker's fair share of all requests on.
 constexpr std::uint64_t split_load_percent = 150;
 /// Two partitions merge only below this percentage, so that they are not split again.
@@ -49,9 +45,18 @@ std::vector<shared_range> distribute_workers(const slot_boundaries& fixed, std::
   return ranges;
 }
 
+/// Returns how many equal shares a range has before further ones are made by halving. New equal
+/// shares move nearly all data, so they wait until the workers have grown by a quarter: 1 to 8, 10,
+/// 12, 15, 18, 22 and so on. No share then exceeds the mean by much more than a quarter.
+std::uint32_t count_equal_shares(std::uint32_t shares) {
+  std::uint32_t equal = 1;
+  for (auto next = equal; next <= shares; next += std::max(next / 4, 1u)) equal = next;
+  return equal;
+}
+
 /// Returns the first slot of each share, and the end of the range.
 slot_boundaries divide_into_shares(const shared_range& range) {
-  const auto equal = std::min(range.shares, equal_shares_max);
+  const auto equal = count_equal_shares(range.shares);
   slot_boundaries found;
   for (std::uint32_t share = 0; share <= equal; ++share)
     found.insert(range.first + (share * range.size + equal - 1) / equal);
@@ -73,7 +78,7 @@ class resizing_planner {
     for (const auto& range : distribute_workers(fixed_, workers_))
       for (const auto slot : divide_into_shares(range))
         if (!fixed_.contains(slot))
-          wanted_.insert(nearby_boundary(slot, range.size / range.shares / 10));
+          wanted_.insert(nearby_boundary(slot, range.size / count_equal_shares(range.shares) / 10));
   }
 
   resizing_plan plan() {
@@ -228,8 +233,7 @@ void load_meter::advance(steady_instant now, milliseconds window) {
 }
 
 std::uint32_t initial_partitions_for(std::uint32_t workers) {
-  if (workers <= equal_shares_max) return workers;
-  return std::bit_floor(std::min(workers, counted_workers_max));
+  return count_equal_shares(std::min(workers, counted_workers_max));
 }
 
 std::uint32_t count_workers(const std::vector<data_node>& nodes) {
