@@ -27,6 +27,7 @@ RESALEHUB_BUG(snapshot_without_members, "a snapshot does not replace the list of
 // -- requests -------------------------------------------------------------------------------------
 RESALEHUB_BUG(answered_before_commit, "a request is answered when its log entry is proposed")
 RESALEHUB_BUG(channels_not_repeated, "a node does not report its channels again on a new connection")
+RESALEHUB_BUG(leaderships_alike, "the proof of a new leader confirms what a deposed one has read")
 RESALEHUB_BUG(commit_term_unchecked, "a committed entry counts as ours although another leader wrote it")
 RESALEHUB_BUG(uncommitted_state_kept, "entities stay in memory when the leadership is lost")
 RESALEHUB_BUG(reads_unconfirmed, "a read is answered without confirming that this node still leads")

@@ -221,6 +221,9 @@ struct answer {
   /// For a command: a position up to which the log contains its decision. It is not serialised.
   std::optional<commit_token> commit = {};
   std::any value = {};  ///< replaces `bytes` for a request that `takes_reply_value`
+  /// For a query: identifies the partition and the term of the leader that has answered. It is not
+  /// serialised, and 0 from a node that proves every read.
+  std::uint64_t leadership = 0;
 };
 
 RESALEHUB_DESCRIBE(receive_answer, tag, value, refused)

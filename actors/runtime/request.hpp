@@ -103,6 +103,11 @@ struct request_envelope {
   /// The sender of a query takes the reply as `answer::value`, which saves encoding it. Another
   /// node answers with bytes nevertheless.
   bool takes_reply_value = false;
+  /// If false, a query succeeds without a wait for the majority, so a deposed leader may answer it.
+  /// The reply was current if the same `answer::leadership` is proved afterwards.
+  bool needs_proof = true;
+  /// If not 0, a leader with another `answer::leadership` refuses with version_conflict.
+  std::uint64_t expected_leadership = 0;
 };
 
 /// A query that any replica can answer from its rows. The fields are those of `request_envelope`.
@@ -141,6 +146,7 @@ struct scan {
   /// Followers may answer this search, so that fewer nodes are asked. They have each change that
   /// their leader has sent them.
   bool accepts_followers = false;
+  bool needs_proof = true;  ///< if false, a deposed leader may answer a scan of one partition
 
   bool reads_one_partition() const { return slot || partition; }
   bool is_linearizable() const { return reads_one_partition() && !accepts_stale; }

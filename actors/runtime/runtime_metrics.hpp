@@ -19,6 +19,8 @@ struct runtime_metrics {
   counter batch_row_bytes{all, "resalehub_batch_row_bytes_total",
                           "Size of the keys and values of these rows, before compression."};
   counter reads{all, "resalehub_reads_total", "Queries that entities answered."};
+  counter proofs{all, "resalehub_leadership_proofs_total",
+                 "Round trips to a majority for which reads waited; one serves several."};
   counter replays{all, "resalehub_idempotent_replays_total",
                   "Retried requests that got the stored response."};
   counter expired{all, "resalehub_entity_requests_expired_total",

@@ -22,13 +22,15 @@ RESALEHUB_DESCRIBE(replica_checksum, partition, member, index, sum)
 RESALEHUB_DESCRIBE(idle_group, partition, term)
 RESALEHUB_DESCRIBE(idle_announcement, groups)
 RESALEHUB_DESCRIBE(remote_request, ticket, to, caller, mode, request, fingerprint, body,
-                   remaining_ms, expected_version, trace, record_refusal, staff_request, partition)
+                   remaining_ms, expected_version, trace, record_refusal, staff_request, partition,
+                   needs_proof, expected_leadership)
 RESALEHUB_DESCRIBE(leader_hint, partition, node, term)
-RESALEHUB_DESCRIBE(remote_response, ticket, success, refused, redirect, replayed, commit)
+RESALEHUB_DESCRIBE(remote_response, ticket, success, refused, redirect, replayed, commit,
+                   leadership)
 RESALEHUB_DESCRIBE(remote_responses, answers)
 RESALEHUB_DESCRIBE(remote_scan, ticket, index, from, to, descending, limit, linearizable,
                    partitions, remaining_ms, search, accepts_stale, query, slot, map_version, slots,
-                   accepts_followers)
+                   accepts_followers, needs_proof)
 RESALEHUB_DESCRIBE(remote_rows, ticket, rows, refused, redirect, age)
 RESALEHUB_DESCRIBE(leadership_announcement, partitions, load, recent, map_version, clock, served_at,
                    searchable)

@@ -101,6 +101,8 @@ struct remote_request {
   bool record_refusal = false;
   std::string staff_request = {};
   std::optional<keys::partition_number> partition = {};
+  bool needs_proof = true;
+  std::uint64_t expected_leadership = 0;
 };
 
 /// The leader of a partition as far as the sender knows. `node` is 0 if the sender knows no leader.
@@ -119,6 +121,7 @@ struct remote_response {
   std::optional<leader_hint> redirect;
   bool replayed = false;  ///< `refused` is the recorded result of an earlier attempt
   std::optional<commit_token> commit = {};  ///< belongs to `success`
+  std::uint64_t leadership = 0;             ///< belongs to `success`
 };
 struct remote_responses {
   std::vector<remote_response> answers;
@@ -146,6 +149,7 @@ struct remote_scan {
   /// The slots of each of `partitions` in that map; empty if its version is 0.
   std::vector<slot_range> slots = {};
   bool accepts_followers = false;
+  bool needs_proof = true;
 };
 struct remote_rows {
   std::uint64_t ticket = 0;

@@ -130,6 +130,7 @@ void forwarding_actor::handle_message(node_number from, remote_scan& remote) {
   request.slot = remote.slot;
   if (!remote.slot) request.partition = remote.partitions.front();
   request.deadline = node_.ports.clock->steady_now() + milliseconds{remote.remaining_ms};
+  request.needs_proof = remote.needs_proof;
   request.ticket = remote.ticket;
   request.sink = std::move(sink);
   request.from_node = from;

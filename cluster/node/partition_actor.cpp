@@ -444,12 +444,13 @@ void partition_actor::on_read_confirmed(const read_confirmation& read) {
   backup_.on_read_confirmed(read.context);
   auto reads = unconfirmed_reads_.extract(read.context);
   if (reads.empty()) return;
+  count(node_.host.metrics, &runtime_metrics::proofs);
   is_proof_running_ = false;
   host_.on_leadership_proved(reads.mapped());
 }
 
 void partition_actor::on_started_leading() {
-  host_.start_leading();
+  host_.start_leading(replica_.term());
   node_.leads[number_].store(true, std::memory_order_relaxed);
 }
 

@@ -27,6 +27,7 @@ class peer_response_sink final : public response_sink, public scan_sink {
                           .replayed = false};
       if (outcome) {
         one.commit = outcome->commit;
+        one.leadership = outcome->leadership;
         one.success = std::move(*outcome);
       } else {
         one.replayed = outcome.problem().replayed;

@@ -47,7 +47,9 @@ remote_request make_remote_request(const request_envelope& request, std::uint64_
           .trace = request.trace,
           .record_refusal = request.record_refusal,
           .staff_request = request.staff_request,
-          .partition = request.partition};
+          .partition = request.partition,
+          .needs_proof = request.needs_proof,
+          .expected_leadership = request.expected_leadership};
 }
 
 }  // namespace
@@ -134,6 +136,7 @@ void request_forwarder::receive(node_number from, remote_responses responses) {
       else mark_waiting_for_leader(found->second);
     } else if (one.success) {
       one.success->commit = one.commit;
+      one.success->leadership = one.leadership;
       finish_request(one.ticket, std::move(*one.success));
     } else if (one.refused) {
       // The node lost its leadership while it worked on the request: try the next leader.
@@ -267,7 +270,8 @@ void request_forwarder::send_scan_part(std::uint64_t number, node_number node,
                          .slot = request.slot,
                          .map_version = list.map->version,
                          .slots = std::move(slots),
-                         .accepts_followers = request.accepts_followers && !list.needs_leaders};
+                         .accepts_followers = request.accepts_followers && !list.needs_leaders,
+                         .needs_proof = request.needs_proof};
   if (node != self_ && !owner_.send(node, part)) {
     list.waiting.insert(list.waiting.end(), part.partitions.begin(), part.partitions.end());
     return;

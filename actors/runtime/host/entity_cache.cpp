@@ -161,7 +161,7 @@ void entity_cache::evict_over_budget(std::uint64_t applied_batch) {
 
 void entity_cache::evict_if_never_created(const entity_id& id, std::uint64_t applied_batch) {
   auto found = slots_.find(id);
-  if (found != slots_.end() && found->second.version == 0 &&
+  if (found != slots_.end() && found->second.version == 0 && !found->second.feeds_commands &&
       can_evict(found->second, applied_batch))
     evict(found);
 }

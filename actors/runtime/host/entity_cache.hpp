@@ -27,6 +27,7 @@ struct cached_entity {
   bool is_loading = false;
   bool is_locked = false;         ///< an erasure or a sweep rewrites it, so its requests wait
   bool has_record = false;        ///< the entity has a row in family::records
+  bool feeds_commands = false;    ///< it is read for commands, so it stays even without events
   std::uint64_t version = 0;      ///< version of the entity after its latest decision
   std::uint64_t last_batch = 0;   ///< number of the latest batch with a decision of this entity
   std::uint32_t outstanding = 0;  ///< requests that the actor has not answered yet

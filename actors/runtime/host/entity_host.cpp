@@ -119,6 +119,9 @@ void entity_host::accept_request(request_envelope request) {
     return refuse(
         {code::deadline_exceeded, "the deadline passed before the request was processed"});
   if (request.mode == request_mode::fault) return accept_fault(request);
+  if (request.expected_leadership != 0 && request.expected_leadership != leadership_)
+    return refuse(
+        {code::version_conflict, "the data in this command was read from another leader"});
   if (is_too_busy_for(request))
     return refuse({code::overloaded, "too many requests wait for this partition"});
   const auto* kind = ports_.kinds(request.to.kind);
@@ -333,6 +336,8 @@ void entity_host::on_entity_response(entity_response response) {
     if (entry->envelope.mode == request_mode::inspect)
       found->bytes = add_timers_to_inspection(found->bytes, slot.timers);
     else count(ports_.metrics, &runtime_metrics::reads);
+    found->leadership = leadership_;
+    if (!entry->envelope.needs_proof) slot.feeds_commands = true;
     respond_after_leadership_proof(number, *entry, std::move(*found));
   } else {
     on_decision(response, *entry);
@@ -487,12 +492,15 @@ void entity_host::respond_after_leadership_proof(std::uint64_t number, pending_r
   entry.after_batch = entities_.find(entry.envelope.to)->last_batch;
   if (entry.envelope.mode == request_mode::inspect) batches_.await(entry.after_batch);
   if (has_bug(bug::reads_uncommitted) && !is_command(entry.envelope)) entry.after_batch = 0;
-  unconfirmed_.push_back(number);
+  entry.leadership_confirmed = !entry.envelope.needs_proof && entry.outcome->ok();
+  if (!entry.leadership_confirmed) unconfirmed_.push_back(number);
   if (entry.after_batch == batches_.open.number) {
     batches_.open.requests.push_back(number);
   } else if (entry.after_batch > last_completed_batch_for(entry)) {
     for (auto& batch : batches_.in_flight)
       if (batch.number == entry.after_batch) batch.requests.push_back(number);
+  } else if (entry.leadership_confirmed) {
+    respond_if_ready(number);
   }
 }
 
@@ -647,7 +655,10 @@ void entity_host::accept_scan(scan request) {
   const auto needed = scan_queue::reads_only_its_index(request)
                           ? batches_.last_unapplied_change_of(request.index)
                           : committed_index_;
-  unconfirmed_.push_back(scans_.add(std::move(request), needed, slots_.served()));
+  const bool needs_proof = request.needs_proof;
+  const auto number = scans_.add(std::move(request), needed, slots_.served());
+  if (needs_proof) unconfirmed_.push_back(number);
+  else on_leadership_proved({number});
 }
 
 }  // namespace resalehub

@@ -111,7 +111,7 @@ class entity_host {
   // -- leadership ---------------------------------------------------------------------------------
   /// Starts to serve the partition. Call this after everything committed by earlier leaders is
   /// applied. `is_leading` becomes true when the outbox has been read.
-  void start_leading();
+  void start_leading(std::uint64_t term);
   /// Evicts all entities and refuses all requests with `why`.
   void stop_leading(const problem& why);
   bool is_leading() const { return leading_; }
@@ -218,6 +218,7 @@ class entity_host {
                      return slots_if_undisturbed(); }};
   idempotency_days idempotency_days_;
   bool leading_ = false;
+  std::uint64_t leadership_ = 0;  ///< see `answer::leadership`
   bool draining_ = false;
   idempotency_expiry expiry_{
       number_,  limits_.idempotency_records_erased_max, reads_, batches_, idempotency_days_,

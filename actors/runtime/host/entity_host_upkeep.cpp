@@ -192,7 +192,8 @@ void entity_host::reload_failed_entities() {
 
 // -- leadership -----------------------------------------------------------------------------------
 
-void entity_host::start_leading() {
+void entity_host::start_leading(std::uint64_t term) {
+  leadership_ = (has_bug(bug::leaderships_alike) ? 1 : term) << (8 * sizeof number_) | number_;
   struct stored_work {
     slot_ownership ownership;
     idempotency_days days;
