@@ -78,6 +78,7 @@ add_library(resalehub_routing STATIC
   routing/content_negotiation.cpp
   routing/cors.cpp
   routing/cursor.cpp
+  routing/early_reads.cpp
   routing/entity_client.cpp
   routing/entity_lists.cpp
   routing/fresh_proof.cpp
@@ -266,6 +267,7 @@ add_library(resalehub_gateway STATIC
   api/trade/offers.cpp
   api/trade/order_records.cpp
   api/trade/orders.cpp
+  api/trade/sale_facts.cpp
   api/trade/seller_kinds.cpp
   api/trade/module.cpp
   gateway.cpp

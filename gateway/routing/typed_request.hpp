@@ -11,6 +11,8 @@ namespace resalehub {
 template <class Type>
 struct typed_request : request_envelope {};
 
+template <class Message>
+using reply_type_of = typename protocol_of<Message>::template reply_to<Message>;
 template <class Message, class Protocol = protocol_of<Message>>
 using request_for = typed_request<typename Protocol::template reply_to<Message>>;
 

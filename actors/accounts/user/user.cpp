@@ -273,12 +273,14 @@ decision_result handle(const state& s, const open_seller& c, const context& ctx)
   return d;
 }
 
-decision_result handle(const state& s, const open_cart&, const context& ctx) {
+decision_result handle(const state& s, const open_cart& c, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
   const open_cart_response pointer{.cart_id = s.cart ? *s.cart : ctx.make_id<cart_id>(s.id.slot),
                                    .created = !s.cart};
   decision<event> d{.reply = {.content = reply_value{pointer}}};
   if (pointer.created) d.events.push_back(cart_opened{pointer.cart_id});
+  if (pointer.created && c.main_currency)
+    d.effects.push_back(send_to(pointer.cart_id, cart::open{.main_currency = *c.main_currency}));
   return d;
 }
 

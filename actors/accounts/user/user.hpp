@@ -325,8 +325,12 @@ struct declare_kind {
   declaration_body body;
 };
 /// Sent by the user to get the id of the open cart, or of a new one. The reply is the
-/// `open_cart_response`; the gateway then sends `cart::open`.
-struct open_cart {};
+/// `open_cart_response`. The cart exists once it has got `cart::open`.
+struct open_cart {
+  std::optional<currency> main_currency =
+      {};  ///< if set, the account sends that command to a new cart
+};
+RESALEHUB_DESCRIBE(open_cart, main_currency)
 
 // -- commands of other entities: the reply is empty -----------------------------------------------
 

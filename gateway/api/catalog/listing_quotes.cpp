@@ -21,19 +21,6 @@ task<result<listing::quote>> fetch_quote_to_contact_seller(const request_context
   co_return quote;
 }
 
-task<result<std::vector<std::optional<listing::quote>>>> fetch_quotes(
-    const request_context& context, const std::vector<sale_line>& lines) {
-  std::vector<listing_id> ids;
-  for (const auto& line : lines) ids.push_back(line.item.listing_id);
-  auto quotes = co_await context.call_each(ids, listing::read_quote{});
-  std::vector<std::optional<listing::quote>> out;
-  for (auto& quote : quotes) {
-    if (!quote && quote.problem().code != code::not_found) co_return std::move(quote).problem();
-    out.push_back(quote ? std::optional{*std::move(quote)} : std::nullopt);
-  }
-  co_return out;
-}
-
 task<result<coupon::terms>> fetch_coupon(const request_context& context,
                                          std::string_view written_code) {
   const auto name = coupon::normalize_code(written_code);

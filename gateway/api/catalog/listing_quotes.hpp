@@ -20,11 +20,6 @@ task<std::optional<problem>> check_seller(const request_context& context);
 task<result<listing::quote>> fetch_quote_to_contact_seller(const request_context& context,
                                                            listing_id id);
 
-/// Returns the quotes in the order of the lines; a quote is empty for a listing that no longer
-/// exists.
-task<result<std::vector<std::optional<listing::quote>>>> fetch_quotes(
-    const request_context& context, const std::vector<sale_line>& lines);
-
 /// Reads the terms of a coupon. Fails with not_found, or with coupon_unavailable if the caller can
 /// no longer use it. This is an early warning: the limits are enforced when a checkout reserves.
 task<result<coupon::terms>> fetch_coupon(const request_context& context,

@@ -9,6 +9,7 @@
 namespace resalehub {
 
 /// Fails with limit_exceeded if the caller has had payments.declines_per_day declines in 24 hours.
+/// A deposed leader can only lack the last few, so the scan needs no proof.
 inline task<result<done>> check_recent_declines(const request_context& context) {
   const auto& set = *context.services().options.set;
   const auto& option = set.payments_declines_per_day;
@@ -17,7 +18,8 @@ inline task<result<done>> check_recent_declines(const request_context& context) 
   const scan recent{.index = payment::declines_index(context.user()),
                     .to = row_key::newest_first(context.services().now() - std::chrono::days{1}),
                     .limit = static_cast<std::uint32_t>(*option),
-                    .slot = context.user().slot};
+                    .slot = context.user().slot,
+                    .needs_proof = false};
   CO_TRY(rows, co_await context.read_rows(recent));
   if (rows.size() < recent.limit) co_return done{};
   co_return problem{code::limit_exceeded, "Too many payments were declined. Try again tomorrow."}

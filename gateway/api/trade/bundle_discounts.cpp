@@ -1,5 +1,4 @@
-#include "gateway/api/trade/bundle_discounts.hpp"
-
+#include "actors/trade/bundle_discount.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -19,21 +18,6 @@ handler_result replace_bundle_discounts(request_context& context,
 }
 
 }  // namespace
-
-task<result<bundle_discount::by_seller>> fetch_bundle_discounts(const request_context& context,
-                                                                const pieces_by_seller& pieces) {
-  bundle_discount::by_seller found;
-  std::vector<bundle_discount::bundle_discount_id> ids;
-  for (const auto& [seller, count] : pieces)
-    if (count > 1 && !seller.is_none()) ids.push_back(bundle_discount::derive_id(seller));
-  if (ids.empty()) co_return found;
-  auto lists = co_await context.call_each(ids, bundle_discount::read{});
-  for (std::size_t i = 0; i < ids.size(); ++i) {
-    if (!lists[i]) co_return std::move(lists[i]).problem();
-    if (!lists[i]->tiers.empty()) found[user_id{ids[i].slot, ids[i].unique}] = *std::move(lists[i]);
-  }
-  co_return found;
-}
 
 api_resource bundle_discount_routes() {
   using enum http_method;

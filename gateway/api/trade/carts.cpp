@@ -6,7 +6,7 @@
 #include "actors/market/delivery_table.hpp"
 #include "actors/trade/cart.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
-#include "gateway/api/trade/bundle_discounts.hpp"
+#include "gateway/api/trade/sale_facts.hpp"
 #include "gateway/auth/guest_token.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -27,23 +27,16 @@ RESALEHUB_DESCRIBE(delivery_list, data)
 
 namespace {
 
-pieces_by_seller count_pieces(const std::vector<sale_line>& lines) {
-  pieces_by_seller pieces;
-  for (const auto& line : lines) pieces[line.item.seller_id] += line.item.quantity;
-  return pieces;
-}
-
 problem unknown_line_problem() { return {code::not_found, "This cart has no such line."}; }
 
 /// Responds with the cart, with the current prices and problems of its listings.
 handler_result read_priced_cart(request_context& context, cart_id id) {
   CO_TRY(contents, co_await context.send(context.request_to(id, cart::read_contents{})));
-  CO_TRY(quotes, co_await fetch_quotes(context, contents.reply.lines));
-  const auto pieces = count_pieces(contents.reply.lines);
-  CO_TRY(discounts, co_await fetch_bundle_discounts(context, pieces));
+  const auto wanted = facts_wanted_for(contents.reply.lines);
+  CO_TRY(facts, co_await read_sale_facts(context, wanted));
   const auto settings = context.services().settings();
-  auto shown =
-      cart::view_at_current_prices(std::move(contents.reply), quotes, settings.get(), discounts);
+  auto shown = cart::view_at_current_prices(std::move(contents.reply), facts.quotes, settings.get(),
+                                            facts.discounts);
   co_return to_http_response(contents, to_document(std::move(shown)));
 }
 
@@ -66,12 +59,27 @@ handler_result change_cart(request_context& context, const Command& command) {
 handler_result open_cart(request_context& context) {
   const cart::open command{.main_currency = context.services().settings()->document().currency,
                            .is_of_guest = context.caller->is_guest()};
-  auto id = cart::guest_cart_of(context.user());
-  if (!command.is_of_guest) {
-    CO_TRY(pointer, co_await context.call(context.user(), user::open_cart{}));
-    id = pointer.cart_id;
+  if (command.is_of_guest)
+    co_return co_await send_to_cart(
+        context, context.request_to(cart::guest_cart_of(context.user()), command));
+  const user::open_cart opening{.main_currency = command.main_currency};
+  CO_TRY(pointer, co_await context.send(context.request_to(context.user(), opening)));
+  const auto [id, is_new] = pointer.reply;
+  if (is_new) {
+    // The account has usually opened the cart in the same log entry. No state of this cart is older
+    // than this request, so the query needs no proof.
+    auto query = context.request_to(id, cart::read{});
+    query.needs_proof = false;
+    auto opened = co_await context.send(std::move(query));
+    if (opened) {
+      opened->created = true;
+      opened->commit = pointer.commit;
+      co_return to_http_response(std::move(opened));
+    }
   }
-  co_return co_await send_to_cart(context, context.request_to(id, command));
+  CO_TRY(response, co_await send_to_cart(context, context.request_to(id, command)));
+  if (is_new) response.status = 201;
+  co_return response;
 }
 
 handler_result read_cart(request_context& context) {
@@ -85,7 +93,9 @@ handler_result read_cart_delivery(request_context& context) {
   if (!country.empty() && !market::is_country_code(country))
     co_return parameter_problem("country", "must be two capital letters, such as DE");
   CO_TRY(contents, co_await context.call(id, cart::read_contents{}));
-  CO_TRY(quotes, co_await fetch_quotes(context, contents.lines));
+  const wanted_sale_facts wanted{.listings = facts_wanted_for(contents.lines).listings};
+  CO_TRY(facts, co_await read_sale_facts(context, wanted));
+  const auto& quotes = facts.quotes;
   std::map<user_id, std::vector<delivery_item>> by_seller;
   for (std::size_t i = 0; i < quotes.size(); ++i)
     if (const auto& quote = quotes[i])
@@ -102,28 +112,39 @@ handler_result read_cart_delivery(request_context& context) {
   co_return json_response(200, std::move(list));
 }
 
-handler_result add_item(request_context& context, const cart::add_item_body& body) {
-  CO_TRY(id, context.path_id<cart_id>());
+handler_result try_to_add_item(request_context& context, cart_id id,
+                               const cart::add_item_body& body, early_reads& reads) {
   CO_TRY(listing, parse_id<listing_id>(body.listing_id));
-  auto both = co_await context.call_both(context.request_to(id, cart::read_contents{}),
-                                         context.request_to(listing, listing::read_quote{}));
-  auto& [contents, quote] = both;
-  if (!contents) co_return std::move(contents).problem();
-  auto pieces = count_pieces(contents->lines);
-  if (quote) pieces[quote->seller_id] += body.quantity.value;
-  auto discounts = co_await fetch_bundle_discounts(context, pieces);
-  std::erase_if(contents->lines,
-                [&](const sale_line& line) { return line.item.listing_id == listing; });
-  auto others = co_await fetch_quotes(context, contents->lines);
+  std::vector<request_envelope> queries;
+  queries.push_back(context.request_to(id, cart::read_contents{}));
+  queries.push_back(context.request_to(listing, listing::read_quote{}));
+  auto both = co_await reads.read(std::move(queries));
+  CO_TRY(contents, take_reply<reply_type_of<cart::read_contents>>(both[0]));
+  const auto quote = take_reply<reply_type_of<listing::read_quote>>(both[1]);
+  auto wanted = facts_wanted_for(contents.lines);
+  std::erase(wanted.listings, listing);
+  if (quote) wanted.pieces[quote->seller_id] += body.quantity.value;
+  auto others = co_await read_sale_facts(context, wanted, &reads);
   // Send the command even if the listing's price could not be read: if this is a retry, the cart
   // returns its first response.
   cart::add_item command{.listing = quote ? *quote : listing::quote{},
                          .quantity = body.quantity.value};
-  if (discounts) command.discounts = *std::move(discounts);
-  for (std::size_t i = 0; others && i < others->size(); ++i)
-    command.others.push_back({contents->lines[i].item.listing_id, std::move((*others)[i])});
-  auto response = co_await context.send(context.request_to(id, command));
+  if (others) command.discounts = std::move(others->discounts);
+  for (std::size_t i = 0; others && i < wanted.listings.size(); ++i)
+    command.others.push_back({wanted.listings[i], std::move(others->quotes[i])});
+  auto sent = reads.send(context.request_to(id, command));
+  auto response = co_await await_replied<reply_type_of<cart::add_item>>(std::move(sent));
+  if (response && !response->replayed && !reads.were_current())
+    co_return co_await read_priced_cart(context, id);
   co_return replayed_response_or_problem(std::move(response), quote);
+}
+
+handler_result add_item(request_context& context, const cart::add_item_body& body) {
+  CO_TRY(id, context.path_id<cart_id>());
+  early_reads reads{*context.loop.entities};
+  auto response = co_await try_to_add_item(context, id, body, reads);
+  if (response || reads.were_current() || response.problem().status() >= 500) co_return response;
+  co_return co_await try_to_add_item(context, id, body, reads);
 }
 
 handler_result accept_price(request_context& context, cart_id id, std::uint32_t line,

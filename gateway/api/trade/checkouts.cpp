@@ -1,73 +1,102 @@
+#include "actors/market/active_settings.hpp"
 #include "actors/trade/cart.hpp"
 #include "actors/trade/checkout/checkout.hpp"
 #include "actors/trade/offer/offer.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/api/money/declines.hpp"
-#include "gateway/api/trade/bundle_discounts.hpp"
 #include "gateway/api/trade/coupons.hpp"
-#include "gateway/api/trade/seller_kinds.hpp"
+#include "gateway/api/trade/sale_facts.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
 namespace {
 
-/// Returns the checkout's line for a listing. If the listing's price could not be read, the line is
-/// marked as off sale, so that the checkout refuses it.
-checkout::wanted_line make_wanted_line(listing_id id, const std::optional<listing::quote>& quote,
-                                       std::int64_t quantity) {
+/// Returns a line without its quote. Until it gets one it is off sale, so the checkout refuses it.
+checkout::wanted_line make_wanted_line(listing_id id, std::int64_t quantity) {
   checkout::wanted_line out{.listing = {}, .quantity = quantity};
-  if (quote) out.listing = *quote;
   out.listing.listing_id = id;
   return out;
 }
 
-task<result<checkout::start>> make_command_from_cart(const request_context& context, cart_id id) {
-  CO_TRY(contents, co_await context.call(id, cart::read_contents{}));
+/// A command, and the facts that it still lacks. Each listing in `wanted` is that of a line.
+struct start_draft {
+  checkout::start command;
+  wanted_sale_facts wanted;
+};
+
+task<result<start_draft>> draft_from_cart(const request_context& context, cart_id id,
+                                          early_reads& reads) {
+  std::vector<request_envelope> query(1, context.request_to(id, cart::read_contents{}));
+  auto response = co_await reads.read(std::move(query));
+  CO_TRY(contents, take_reply<reply_type_of<cart::read_contents>>(response.front()));
   if (contents.phase != cart::phase::open)
     co_return problem{code::invalid_transition, "This cart is completed. Open a new one."};
-  CO_TRY(quotes, co_await fetch_quotes(context, contents.lines));
-  checkout::start out{.cart = id, .coupons = contents.coupons};
-  for (std::size_t i = 0; i < contents.lines.size(); ++i) {
-    const auto& item = contents.lines[i].item;
-    out.lines.push_back(make_wanted_line(item.listing_id, quotes[i], item.quantity));
+  start_draft out{.command = {.cart = id, .coupons = contents.coupons},
+                  .wanted = facts_wanted_for(contents.lines)};
+  for (const auto& line : contents.lines)
+    out.command.lines.push_back(make_wanted_line(line.item.listing_id, line.item.quantity));
+  co_return out;
+}
+
+task<result<start_draft>> draft_from_listing(const request_context& context, listing_id id,
+                                             const checkout::start_body& body) {
+  const auto quantity = body.quantity->value;
+  start_draft out;
+  out.wanted.listings.push_back(id);
+  out.command.lines.push_back(make_wanted_line(id, quantity));
+  if (body.buyer_price) out.command.lines.back().buyer_price = body.buyer_price->value;
+  if (quantity == 1 && !context.services().settings()->duties().seller_kinds.on) co_return out;
+  auto query = context.request_to(id, listing::read_quote{});
+  query.needs_proof = false;  // the seller of a listing never changes
+  auto quote = co_await context.call(std::move(query));
+  if (quote) out.wanted.pieces[quote->seller_id] = quantity;
+  else if (quote.problem().code == code::not_found) out.wanted.listings.clear();
+  else co_return std::move(quote).problem();
+  co_return out;
+}
+
+task<result<start_draft>> draft_from_offer(const request_context& context, offer_id id) {
+  start_draft out{.command = {.offer = id}, .wanted = {}};
+  CO_TRY(agreed, co_await context.call(id, offer::read_items{}));
+  for (const auto& one : agreed.items) {
+    out.command.lines.push_back(
+        {.listing = one.listing, .quantity = one.listing.available, .offer_fees = one.fees});
+    out.wanted.pieces[one.listing.seller_id] = 1;  // an agreed price gets no bundle discount
   }
   co_return out;
 }
 
-task<result<checkout::start>> make_command_from_listing(const request_context& context,
-                                                        listing_id id,
-                                                        const checkout::start_body& body) {
-  auto quote = co_await context.call(id, listing::read_quote{});
-  if (!quote && quote.problem().code != code::not_found) co_return std::move(quote).problem();
-  checkout::start out;
-  out.lines.push_back(
-      make_wanted_line(id, quote ? std::optional{*quote} : std::nullopt, body.quantity->value));
-  if (body.buyer_price) out.lines.back().buyer_price = body.buyer_price->value;
-  co_return out;
-}
-
-task<result<checkout::start>> make_command_from_offer(const request_context& context, offer_id id) {
-  checkout::start out{.offer = id};
-  CO_TRY(agreed, co_await context.call(id, offer::read_items{}));
-  for (const auto& one : agreed.items)
-    out.lines.push_back(
-        {.listing = one.listing, .quantity = one.listing.available, .offer_fees = one.fees});
-  co_return out;
-}
-
-task<result<checkout::start>> make_command_from_source(const request_context& context,
-                                                       const checkout::start_body& body) {
+task<result<start_draft>> draft_from_source(const request_context& context,
+                                            const checkout::start_body& body, early_reads& reads) {
   if (body.cart_id) {
     CO_TRY(id, parse_id<cart_id>(*body.cart_id));
-    co_return co_await make_command_from_cart(context, id);
+    co_return co_await draft_from_cart(context, id, reads);
   }
   if (body.offer_id) {
     CO_TRY(id, parse_id<offer_id>(*body.offer_id));
-    co_return co_await make_command_from_offer(context, id);
+    co_return co_await draft_from_offer(context, id);
   }
   CO_TRY(id, parse_id<listing_id>(*body.listing_id));
-  co_return co_await make_command_from_listing(context, id, body);
+  co_return co_await draft_from_listing(context, id, body);
+}
+
+/// Fails with seller_changed if `seen` is not the kind of the first line's seller. The checkout
+/// keeps these facts and charges by them, so they are read with proofs.
+task<result<checkout::start>> add_sale_facts(const request_context& context, start_draft& draft,
+                                             std::optional<seller_kind> seen) {
+  draft.wanted.with_seller_terms = true;
+  CO_TRY(facts, co_await read_sale_facts(context, draft.wanted));
+  auto& lines = draft.command.lines;
+  for (std::size_t i = 0; i < facts.quotes.size(); ++i)
+    if (facts.quotes[i]) lines[i].listing = *std::move(facts.quotes[i]);
+  for (auto& line : lines) line.seller_terms = facts.seller_terms[line.listing.seller_id];
+  draft.command.discounts = std::move(facts.discounts);
+  if (seen && !draft.wanted.pieces.empty() &&
+      context.services().settings()->duties().seller_kinds.on)
+    if (const auto& first = lines.front().seller_terms; !first || first->kind != *seen)
+      co_return problem{code::seller_changed, "The seller is not of the kind that you have seen."};
+  co_return std::move(draft.command);
 }
 
 bool market_sells_labels(const request_context& context) {
@@ -90,19 +119,14 @@ std::optional<checkout::completion> completion_of(const request_context& context
 
 /// Returns the command without its `completion`.
 task<result<checkout::start>> make_start_command(const request_context& context,
-                                                 const checkout::start_body& body) {
+                                                 const checkout::start_body& body,
+                                                 early_reads& reads) {
   if (body.complete && body.complete->payment_method)
     CO_TRY_VOID(co_await check_recent_declines(context));
-  CO_TRY(start, co_await make_command_from_source(context, body));
+  CO_TRY(draft, co_await draft_from_source(context, body, reads));
+  CO_TRY(start, co_await add_sale_facts(context, draft, body.seller_kind));
   start.terms = context.services().options.order_terms;
-  CO_TRY_VOID(co_await add_seller_terms(context, start.lines, body.seller_kind));
   start.sells_labels = market_sells_labels(context);
-  if (!start.offer) {
-    pieces_by_seller pieces;
-    for (const auto& line : start.lines) pieces[line.listing.seller_id] += line.quantity;
-    CO_TRY(discounts, co_await fetch_bundle_discounts(context, pieces));
-    start.discounts = std::move(discounts);
-  }
   if (body.address || body.shipments)
     start.delivery = {.address = body.address, .shipments = body.shipments};
   for (std::size_t i = 0; body.coupon_codes && i < body.coupon_codes->size(); ++i) {
@@ -117,17 +141,26 @@ task<result<checkout::start>> make_start_command(const request_context& context,
 /// The first attempt may have bought the cart or used up the coupon. So if the command cannot be
 /// made, one without lines is sent: a retry gets the outcome of the first attempt, and a first
 /// attempt is refused as invalid. Only that refusal proves that nothing is being bought.
-handler_result start_checkout(request_context& context, const checkout::start_body& body) {
-  CO_TRY_VOID(checkout::check_field_combination(body));
-  auto made = co_await make_start_command(context, body);
+handler_result try_to_start_checkout(request_context& context, const checkout::start_body& body,
+                                     early_reads& reads) {
+  auto made = co_await make_start_command(context, body, reads);
   checkout::start command;
   if (made) command = std::move(*made);
   command.complete = completion_of(context, body);
   const checkout_id id{context.user().slot, context.ulid_from_idempotency_key("checkout")};
-  auto response = co_await context.send(context.request_to(id, command));
+  auto sent = reads.send(context.request_to(id, command));
+  auto response = co_await await_replied<reply_type_of<checkout::start>>(std::move(sent));
   if (!made && !response && response.problem().code == code::validation_failed)
     co_return std::move(made).problem();
   co_return to_http_response(std::move(response));
+}
+
+handler_result start_checkout(request_context& context, const checkout::start_body& body) {
+  CO_TRY_VOID(checkout::check_field_combination(body));
+  early_reads reads{*context.loop.entities};
+  auto response = co_await try_to_start_checkout(context, body, reads);
+  if (reads.were_current()) co_return response;
+  co_return co_await try_to_start_checkout(context, body, reads);
 }
 
 handler_result update_checkout(request_context& context, const checkout::update_body& body) {

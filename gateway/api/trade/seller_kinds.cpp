@@ -53,31 +53,6 @@ handler_result withdraw_from_order(request_context& context, const order::withdr
 
 }  // namespace
 
-task<std::optional<problem>> add_seller_terms(const request_context& context,
-                                              std::vector<checkout::wanted_line>& lines,
-                                              std::optional<seller_kind> seen) {
-  const auto duty = context.services().settings()->duties().seller_kinds;
-  if (!duty.on) co_return std::nullopt;
-  std::vector<user_id> sellers;
-  for (const auto& line : lines)
-    if (const auto& id = line.listing.seller_id;
-        !id.is_none() && std::ranges::count(sellers, id) == 0)
-      sellers.push_back(id);
-  if (sellers.empty()) co_return std::nullopt;
-  auto profiles = co_await context.call_each(sellers, user::read_public_profile{});
-  for (auto& profile : profiles) {
-    if (!profile && profile.problem().code != code::not_found) co_return profile.problem();
-    if (!profile || !profile->seller_declaration) continue;
-    const auto& declaration = *profile->seller_declaration;
-    for (auto& line : lines)
-      if (line.listing.seller_id == profile->id)
-        line.seller_terms = seller_terms_for(duty, declaration.declared.kind, declaration.number);
-  }
-  const auto& first = lines.front().seller_terms;
-  if (!seen || (first && first->kind == *seen)) co_return std::nullopt;
-  co_return problem{code::seller_changed, "The seller is not of the kind that you have seen."};
-}
-
 void add_seller_kind_routes(api_resource& orders) {
   using enum http_method;
   const auto seller = [](std::string_view pattern) {
