@@ -50,6 +50,7 @@ SEEDS_PER_JOB = 10
 SPECIAL_SIMULATIONS = [
     ("splits", 12, "--splits"),  # the full check has 1,000 seeds
     ("resizing", 12, "--resizing"),  # the full check has 5,000 seeds
+    ("watchers", 10, "--splits --workloads watchers"),  # the full check has 5,000 seeds
     ("wrong clocks", 30, "--workloads deadlines"),  # the full check has 1,000 seeds
     ("field filters", 12, "--workloads fields"),
     ("search aids", 10, "--workloads search_aids"),
@@ -68,7 +69,8 @@ BROKEN_VARIANTS = {
     "logs": ["log_unsynced", "state_unsynced", "hard_state_dropped", "acknowledged_unsynced",
              "synced_before_round"],
     "requests": ["answered_before_commit", "idempotency_records_ignored", "cut_chain_forgotten",
-                 "reads_unconfirmed", "list_misses_waiting_rows"],
+                 "reads_unconfirmed", "list_misses_waiting_rows", "leaderships_alike",
+                 "channels_not_repeated"],
     "money": ["transfer_repeated", "refund_counted_twice", "earning_claimed_twice",
               "late_success_ignored", "claims_ignored", "webhook_lost"],
     "books": ["fee_posted_twice", "immediate_capture_kept", "invoice_issued_twice"],

@@ -1,6 +1,7 @@
 resalehub_test(cluster
   node/idle_partitions_test.cpp
   node/command_waves_test.cpp
+  node/push_routes_test.cpp
   node/request_forwarder_test.cpp
   raft/raft_group_test.cpp
   raft/raft_invalid_messages_test.cpp

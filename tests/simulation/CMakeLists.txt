@@ -102,6 +102,7 @@ add_library(resalehub_simulated_cluster STATIC
   workloads/straggler_workload.cpp
   workloads/takeover_workload.cpp
   workloads/timer_workload.cpp
+  workloads/watcher_workload.cpp
   workloads/webhook_workload.cpp
   workloads/wish_workload.cpp
 )
@@ -228,6 +229,8 @@ add_executable(stories_test
   stories/market_matrix_test.cpp
   stories/market_stories.cpp
   stories/purchase_test.cpp
+  stories/request_budget_test.cpp
+  stories/stale_reads_test.cpp
 )
 target_link_libraries(stories_test PRIVATE resalehub_test_main resalehub_breakable_rules resalehub_market_kit)
 target_compile_definitions(stories_test PRIVATE RESALEHUB_DOCS="${CMAKE_SOURCE_DIR}/docs")

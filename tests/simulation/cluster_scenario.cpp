@@ -113,6 +113,13 @@ run_result run(run_options options, schedule faults, trace& log) {
     options.limits = size_limits::small;
     faults.clear();
   }
+  // Pushes are not repeated, so they need the guarantees of the real links.
+  if (std::ranges::count(options.workloads, "watchers") > 0) {
+    options.machines = std::max(options.machines, 3u);
+    std::erase_if(faults, [](const fault& one) {
+      return one.kind == fault_kind::silent_loss || one.kind == fault_kind::late_delivery;
+    });
+  }
   const bool has_bad_disk = std::ranges::count(options.workloads, "bad_disk") > 0;
   const bool has_outage = std::ranges::count(options.workloads, "outages") > 0;
   if (has_bad_disk) options.machines = std::max(options.machines, 3u);

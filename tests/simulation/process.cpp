@@ -189,6 +189,7 @@ node_actors_ports process::ports_for(const process_environment& environment) {
   ports.log = log_.get();
   ports.state = state_.get();
   ports.node_links = links_.get();
+  if (environment.has_watchers) ports.watchers = &watchers;
   ports.kinds = environment.kinds;
   ports.settings = settings_.get();
   ports.index_rules = find_index_rule;

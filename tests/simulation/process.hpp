@@ -70,6 +70,7 @@ struct process_environment {
   bool has_settings = false;    ///< otherwise the rules see no settings of the market
   bool has_safeguards = false;  ///< needs `has_settings`
   flaky_providers flaky = flaky_providers::by_seed;
+  bool has_watchers = false;  ///< otherwise nodes report no channels, and are sent every push
 
   bool is_flaky(const std::string& port) const;
 };
@@ -80,6 +81,15 @@ struct process_machine {
   persisted_node& persisted;
   node_clock& clock;
   crash_test_env& disk;
+};
+
+/// Stands for the clients of a node.
+struct push_watchers final : push_sink {
+  void publish(std::vector<push> batch) override { std::ranges::for_each(batch, on_push); }
+  void on_pushes_lost() override { on_loss(); }
+
+  std::function<void(const push&)> on_push = [](const push&) {};
+  std::function<void()> on_loss = [] {};
 };
 
 class process {
@@ -119,6 +129,7 @@ class process {
   void fail_with(const std::string& sentence) { failure_ = sentence; }
 
   std::map<std::string, external_port*> external_ports;
+  push_watchers watchers;
 
  private:
   caf::scheduler::test_coordinator& scheduler() const;

@@ -181,7 +181,8 @@ simulated_cluster::simulated_cluster(const run_options& options, trace& log,
                                    std::ranges::count(options.workloads, "fees") > 0 ||
                                    std::ranges::count(options.workloads, "labels") > 0 ||
                                    std::ranges::count(options.workloads, "tricks") > 0,
-                   .has_safeguards = std::ranges::count(options.workloads, "tricks") > 0},
+                   .has_safeguards = std::ranges::count(options.workloads, "tricks") > 0,
+                   .has_watchers = !options.workloads.empty()},
       turn_random_(options.seed, "world/turns"),
       cost_random_(options.seed, "world/costs"),
       disk_random_(options.seed, "world/disks"),

@@ -261,3 +261,18 @@ TEST_CASE("a threaded applier applies everything, syncs at its end and reports i
   const auto next_disk = disk->after_crash(1);
   CHECK(open_state(*next_disk)->applied(1).index == 200);
 }
+
+TEST_CASE("a reader waits for the threads of all writers", "[applier]") {
+  const auto disk = crash_test_env::make();
+  auto options = on(*disk, "/state");
+  options.writers = 3;
+  const auto store = state_store::open(options).value();
+  const auto applier = make_applier(*store, 1u << 20, [](const auto&) {});
+  for (std::uint64_t index = 1; index <= 50; ++index) {
+    for (keys::partition_number p = 0; p < 5; ++p) applier->submit(step(p, index));
+    const auto applied = std::make_shared<std::promise<void>>();
+    applier->hurry([applied] { applied->set_value(); });
+    applied->get_future().wait();
+    for (keys::partition_number p = 0; p < 5; ++p) REQUIRE(store->applied(p).index == index);
+  }
+}

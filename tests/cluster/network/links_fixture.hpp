@@ -108,6 +108,7 @@ class recording_listener final : public link_listener {
 /// Production's limits for memory, and short times.
 inline link_options fast_options() {
   auto out = link_options_of(options{});
+  out.threads = 2;  // the first peer gets the second thread; process tests mostly have one
   out.heartbeat_ms = 40;
   out.dead_ms = 600;
   out.handshake_ms = 2000;

@@ -282,4 +282,30 @@ TEST_CASE("a response from a node that is not currently asked is ignored") {
   CHECK(f.answers().empty());
 }
 
+TEST_CASE("a search asks a follower, and at once the leader if that one is behind") {
+  fixture f;
+  f.forwarder.route_scan({.deadline = f.clock.steady_now() + milliseconds{10'000},
+                          .sink = f.sink,
+                          .accepts_followers = true});
+  REQUIRE(f.owner.listed.back().first == third);
+  const problem behind{code::projection_lagging, "behind"};
+  f.forwarder.receive(remote_rows{.ticket = f.owner.listed.back().second, .refused = behind});
+  REQUIRE(f.owner.listed.back().first == other);
+  f.forwarder.receive(remote_rows{.ticket = f.owner.listed.back().second, .refused = behind});
+  CHECK(f.answers() == words{"projection_lagging"});
+}
+
+TEST_CASE("a cover has each partition once, on few nodes, and takes equal nodes in turn") {
+  const partitions_by_node offered{{1, {0, 9}}, {2, {0, 1}}, {3, {0, 1, 2, 3}}, {4, {1, 2, 3}}};
+  int turns_of_three = 0;
+  for (std::uint64_t turn = 0; turn < 100; ++turn) {
+    std::vector<keys::partition_number> wanted{0, 1, 2, 3, 4};
+    const auto chosen = cover_partitions(wanted, offered, 1, turn);
+    turns_of_three += chosen.contains(3);
+    CHECK(chosen == partitions_by_node{{1, {0}}, {chosen.contains(3) ? 3u : 4u, {1, 2, 3}}});
+    CHECK(wanted == std::vector<keys::partition_number>{4});
+  }
+  CHECK(std::abs(turns_of_three - 50) < 10);
+}
+
 }  // namespace resalehub

@@ -111,12 +111,16 @@ TEST_CASE("two nodes that join together cost two splits", "[resizing]") {
   CHECK(cluster.reasons == std::vector(2, move_reason::workers));
 }
 
-TEST_CASE("beyond eight workers, each further one costs one split", "[resizing]") {
+TEST_CASE("beyond eight workers shares stay even, and most further ones cost one split",
+          "[resizing]") {
   resized_cluster cluster(8, 1);
   for (std::uint32_t workers = 9; workers <= 70; ++workers) {
+    CAPTURE(workers);
     cluster.view.nodes[0].workers = workers;
-    CHECK(cluster.settle().size() == workers);
-    CHECK(cluster.reasons.size() == 1);
+    const auto sizes = cluster.settle();
+    CHECK(sizes.size() == workers);
+    CHECK(std::ranges::max(sizes) <= slots_max / workers * 7 / 5);
+    if (initial_partitions_for(workers) != workers) CHECK(cluster.reasons.size() == 1);
   }
 }
 
@@ -126,7 +130,7 @@ TEST_CASE("a new cluster starts with partitions that it never has to merge", "[r
     CHECK(cluster.settle().size() == workers);
     CHECK(cluster.reasons.size() == workers - initial_partitions_for(workers));
   }
-  CHECK(initial_partitions_for(5000) == counted_workers_max);
+  CHECK(initial_partitions_for(5000) == initial_partitions_for(counted_workers_max));
   CHECK(count_workers({{.workers = UINT32_MAX}, {.workers = 2}}) == counted_workers_max);
 }
 

@@ -53,8 +53,8 @@ def test_a_node_starts_the_threads_that_it_logs(start_node):
     for task in os.scandir(f"/proc/{node.pid}/task"):
         with open(f"{task.path}/comm") as name:
             names.append(name.read().strip())
-    kinds = ("caf.multiplexer", "http loop", "state reader")
-    assert [names.count(kind) for kind in kinds] == [6, 4, 3 + 1]
+    kinds = ("caf.multiplexer", "http loop", "state reader", "links", "applier")
+    assert [names.count(kind) for kind in kinds] == [6, 4, 3 + 1, 3, 3]
 
 
 def test_a_rate_limit_holds_for_all_loops_together(start_node):
@@ -162,8 +162,8 @@ def test_a_node_with_four_threads_of_each_kind_serves_a_mixed_load(start_node):
 
 
 def test_a_cluster_shares_the_cores_and_serves_a_mixed_load():
-    with Cluster(options={"node.cores": 24, "http.threads": 4, "search.threads": 4}) as cluster:
+    with Cluster(options={"node.cores": 48, "http.threads": 4, "search.threads": 4}) as cluster:
         for member in cluster.members:
-            assert chosen_threads(cluster.log_of(member)) == [8, 4, 4, 4]
+            assert chosen_threads(cluster.log_of(member)) == [16, 8, 4, 4]
         cluster.wait_until_fully_replicated()
         run_mixed_load(cluster.members)

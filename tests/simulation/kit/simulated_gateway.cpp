@@ -57,6 +57,8 @@ class simulated_gateway::parts final : entity_router, node_status {
     run_handlers();
   }
 
+  std::function<machine_number(const request_envelope&)> route = [](const auto&) { return 0; };
+
  private:
   gateway_options make_options(const options& set) const {
     auto made = gateway_options_of(set);
@@ -68,14 +70,15 @@ class simulated_gateway::parts final : entity_router, node_status {
     loop_.restart();
     loop_.poll();
   }
-  machine_number choose_machine(steady_instant& deadline) {
-    const auto machine = static_cast<machine_number>(1 + entropy_.next() % cluster_.machines());
+  machine_number choose_machine(steady_instant& deadline, machine_number machine = 0) {
+    if (machine == 0)
+      machine = static_cast<machine_number>(1 + entropy_.next() % cluster_.machines());
     deadline = cluster_.steady_at(machine) + (deadline - cluster_.steady_at(1));
     return machine;
   }
 
   void send(resalehub::request_envelope request) override {
-    const auto machine = choose_machine(request.deadline);
+    const auto machine = choose_machine(request.deadline, route(request));
     cluster_.send(
         machine, request,
         [this, ticket = request.ticket,
@@ -118,6 +121,10 @@ simulated_gateway::~simulated_gateway() = default;
 
 void simulated_gateway::send(http_request request, std::function<void(http_response)> on_response) {
   parts_->respond(std::move(request), std::move(on_response));
+}
+
+void simulated_gateway::route_by(std::function<machine_number(const request_envelope&)> choose) {
+  parts_->route = std::move(choose);
 }
 
 }  // namespace resalehub::simulation

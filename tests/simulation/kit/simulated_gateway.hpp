@@ -17,6 +17,8 @@ class simulated_gateway {
 
   /// A path below /admin or /sandbox goes to the admin listener. `on_response` is called once.
   void send(http_request request, std::function<void(http_response)> on_response);
+  /// Chooses the machine for each later request to an entity; 0 is a random one.
+  void route_by(std::function<machine_number(const request_envelope&)> choose);
 
  private:
   class parts;

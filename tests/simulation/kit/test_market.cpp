@@ -68,29 +68,29 @@ route_response market_client::call(http_method method, const std::string& path, 
       (response.status == 409 || (response.status == 404 && method == http_method::del));
   if (response.status >= 300 && !may_be_done)
     throw cluster_failure(response.request + " is refused: " + response.body.dump());
-  if (method != http_method::get) market_.come_to_rest();
+  if (method != http_method::get) market_->come_to_rest();
   return response;
 }
 
 void market_client::use_session(const route_response& session) {
   id = session.at("/user/id");
   token_ = session.at("/access_token");
-  signed_in_at_ = market_.cluster().now_at(1);
+  signed_in_at_ = market_->cluster().now_at(1);
 }
 
 std::shared_ptr<const route_response> market_client::start(http_method method,
                                                            const std::string& path,
                                                            const json& body) {
-  market_.start_cluster();
-  if (!token_.empty() && market_.cluster().now_at(1) > signed_in_at_ + story_step_max)
-    use_session(market_.visitor().post("/v1/auth/login", credentials_));
+  market_->start_cluster();
+  if (!token_.empty() && market_->cluster().now_at(1) > signed_in_at_ + story_step_max)
+    use_session(market_->visitor().post("/v1/auth/login", credentials_));
   http_request request;
   request.method = method;
   const auto mark = path.find('?');
   request.path = path.substr(0, mark);
   if (mark != std::string::npos) request.query = path.substr(mark + 1);
   request.remote_address = "192.0.2.1";
-  request.request_id = "req_" + std::to_string(++market_.keys_);
+  request.request_id = "req_" + std::to_string(++market_->keys_);
   request.fields = {{"idempotency-key", request.request_id}};
   if (!token_.empty()) request.fields.emplace_back("authorization", "Bearer " + token_);
   if (!body.is_null()) {
@@ -100,12 +100,12 @@ std::shared_ptr<const route_response> market_client::start(http_method method,
   }
   auto response = std::make_shared<route_response>();
   response->request = std::string{resalehub::name_of(method)} + " " + path;
-  market_.attempt(request, response);
+  market_->attempt(request, response);
   return response;
 }
 
 route_response market_client::finish(const std::shared_ptr<const route_response>& response) {
-  market_.run_until(
+  market_->run_until(
       response->request + " has a final response", [&] { return response->status != 0; },
       story_step_max);
   return *response;
@@ -118,6 +118,7 @@ market_setup::market_setup(const market_options& given) : settings(load_settings
 test_market::test_market(const market_options& given)
     : market_setup(given),
       test_cluster({.seed = given.seed,
+                    .machines = given.machines,
                     .partitions = given.partitions,
                     .absent_machines = {},
                     .has_chains = given.has_chains,

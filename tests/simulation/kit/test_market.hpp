@@ -20,6 +20,7 @@ struct market_options {
   flaky_providers flaky = flaky_providers::none;
   /// Options of the gateway and the market, such as {"safeguards.enabled", "true"}.
   std::vector<std::pair<std::string, std::string>> options = {};
+  std::uint32_t machines = 3;
 };
 
 struct route_response {
@@ -39,7 +40,7 @@ class test_market;
 /// Each request has an idempotency key, and is repeated while its response is temporary.
 class market_client {
  public:
-  explicit market_client(test_market& market) : market_(market) {}
+  explicit market_client(test_market& market) : market_(&market) {}
 
   /// These must succeed. All but `get` then wait until the market is at rest.
   route_response get(const std::string& path);
@@ -62,7 +63,7 @@ class market_client {
   route_response call(http_method method, const std::string& path, const nlohmann::json& body);
   void use_session(const route_response& session);
 
-  test_market& market_;
+  test_market* market_;
   nlohmann::json credentials_;
   std::string token_;
   instant signed_in_at_;
@@ -83,6 +84,7 @@ class test_market : private market_setup, public test_cluster {
   market_client sign_up(const std::string& name);
   /// A visitor, who is the operator on paths below /admin and /sandbox.
   market_client visitor() { return market_client{*this}; }
+  simulated_gateway& gateway() { return gateway_; }
 
   /// Runs until no message waits and no timer is due within ten seconds. While a message is held or
   /// a kind is down, it runs for a second instead.

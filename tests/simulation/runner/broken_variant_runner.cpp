@@ -95,6 +95,8 @@ std::vector<std::string> workloads_for(bug which) {
     case lost_entries_ignored:
     case table_damage_ignored:
     case checksums_ignored: return {"bad_disk", "registers"};
+    case channels_not_repeated:
+    case leaderships_alike: return {"watchers"};
     case clock_unguarded: return {"deadlines"};
     case backup_misses_erasures: return {"backups", "timers"};
     case list_misses_waiting_rows:

@@ -432,4 +432,12 @@ market_client small_shop::hire(const std::string& name, const std::string& role)
   return person;
 }
 
+void small_shop::separate_buyer() {
+  const auto partition = [&](const market_client& of) {
+    return market.partition_of(*entity_id_from_text(of.id));
+  };
+  for (int number = 0; partition(buyer) == partition(seller); ++number)
+    buyer = market.sign_up("buyer" + std::to_string(number));
+}
+
 }  // namespace resalehub::simulation

@@ -16,6 +16,8 @@ struct small_shop {
   std::string pay(const std::string& checkout);
   std::string buy() { return pay(check_out({{"listing_id", listing}, {"quantity", 1}})); }
   std::string deliver(const std::string& order);
+  /// Makes `buyer` a person whose partition is not the seller's.
+  void separate_buyer();
   market_client hire(const std::string& name, const std::string& role);
 
   test_market& market;

@@ -22,6 +22,8 @@ constexpr std::uint32_t listings_of_a_client = 12;
 /// answers them until it learns of that. Faults that delay a replica lengthen this time.
 constexpr virtual_ns lag_ns_max = 20 * millisecond_ns;
 constexpr virtual_ns lag_ns_max_with_faults = 30 * second_ns;
+/// A follower answers searches until it notices that its leader is silent.
+constexpr virtual_ns follower_lag_ns_max = second_ns;
 constexpr std::array classes_that_delay{fault_class::links_slow,    fault_class::links_broken,
                                         fault_class::links_garbled, fault_class::disks_stalled,
                                         fault_class::disks_full,    fault_class::pauses,
@@ -66,6 +68,7 @@ class list_workload final : public client_workload {
     std::uint32_t client = 0;
     bool own = false;  ///< reads the seller's own listings, which must not lag at all
     bool descending = false;
+    bool accepts_followers = false;
     virtual_ns began_at = 0;
     std::string last_key;
     std::map<listing_id, listing_seen> before;
@@ -146,6 +149,7 @@ class list_workload final : public client_workload {
     one->client = client;
     one->own = random_.chance(300'000);
     one->descending = random_.chance(300'000);
+    one->accepts_followers = !one->own && !cluster_.options().has_regions() && ++walks_ % 2 == 0;
     one->began_at = cluster_.time().now();
     one->before = listings_;
     read_next_page(one);
@@ -181,7 +185,9 @@ class list_workload final : public client_workload {
   }
 
   void read_next_page(const std::shared_ptr<walk>& one) {
-    list(page_of(*one, page), [this, one](const client_rows& response) {
+    auto request = page_of(*one, page);
+    request.accepts_followers = one->accepts_followers;
+    list(std::move(request), [this, one](const client_rows& response) {
       // An incomplete walk is not checked.
       if (!response || !*response) return schedule_next(one->client);
       const auto rows = rows_in(*one, **response, page);
@@ -219,7 +225,9 @@ class list_workload final : public client_workload {
       const auto& is = listings_.at(id);
       const bool stayed = !was.uncertain && !is.uncertain && was.since == is.since;
       const auto known_for = one.began_at - was.since;
-      if (!stayed || (!one.own && known_for < lag_ns_)) continue;
+      const bool has_followers = one.accepts_followers && cluster_.machines() > 1;
+      const auto lag = std::max(lag_ns_, has_followers ? follower_lag_ns_max : 0);
+      if (!stayed || (!one.own && known_for < lag)) continue;
       const bool should = should_be_listed(one, was);
       if (should == one.found.contains(id)) continue;
       report_violation(should ? "lists" : "O8",
@@ -275,6 +283,7 @@ class list_workload final : public client_workload {
   }
 
   virtual_ns lag_ns_ = lag_ns_max;
+  std::uint64_t walks_ = 0;
   std::vector<user_id> sellers_;
   std::map<listing_id, listing_seen> listings_;
   std::map<std::uint32_t, std::uint32_t> made_;

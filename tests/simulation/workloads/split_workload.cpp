@@ -114,6 +114,8 @@ class split_workload final : public client_workload {
     if (is_search) {
       request = search::make_scan(
           {.criteria = {.category = "splits"}, .limit = all_rows, .with_json = false});
+      request.accepts_followers =
+          !cluster_.options().has_regions() && cluster_.options().seed % 2 == 1;
     } else {
       request.index = search::documents_index;
       request.limit = all_rows;

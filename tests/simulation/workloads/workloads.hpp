@@ -50,6 +50,7 @@ std::unique_ptr<workload> make_resizing_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_straggler_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bad_disk_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_outage_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_watcher_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_wish_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_takeover_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_totals_workload(simulated_cluster& cluster);
@@ -60,10 +61,11 @@ struct workload_row {
   std::unique_ptr<workload> (*make)(simulated_cluster& cluster);
 };
 /// No seed draws the first rows: `--splits` and `--resizing` add some, `--workloads` the others.
-inline constexpr std::size_t undrawn_workloads = 19;
+inline constexpr std::size_t undrawn_workloads = 20;
 inline constexpr std::array workload_rows{
     workload_row{"splits", make_split_workload},
     workload_row{"resizing", make_resizing_workload},
+    workload_row{"watchers", make_watcher_workload},
     workload_row{"deadlines", make_deadline_workload},
     workload_row{"fees", make_fee_workload},
     workload_row{"fields", make_field_search_workload},

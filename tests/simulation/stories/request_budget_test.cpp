@@ -1,0 +1,191 @@
+// The part of the budget of work that only handlers and several nodes show: queries, proofs of
+// leadership, waits for a majority, and messages. The counts repeat exactly; those of messages have
+// a tenth to spare, because they follow the timing. If more work is needed, raise the figure in the
+// same commit and give the reason in its message.
+
+#include <catch2/catch.hpp>
+#include <numeric>
+
+#include "tests/simulation/stories/market_stories.hpp"
+
+namespace resalehub::simulation {
+namespace {
+
+using namespace std::chrono_literals;
+using nlohmann::json;
+
+/// The sandbox checks declines only if the option is given.
+struct live_market : test_market {
+  explicit live_market(std::uint32_t nodes)
+      : test_market(
+            {.partitions = nodes,
+             .options = {{"safeguards.enabled", "true"}, {"payments.declines_per_day", "10"}},
+             .machines = nodes}) {
+    cluster().environment().has_watchers = true;
+    for (machine_number at = 1; at <= nodes; ++at)
+      cluster().at(at).log_slowdown = cluster().at(at).state_slowdown = 1;
+    start_cluster();
+    run_until(
+        "each node leads one partition and holds three",
+        [&] {
+          return std::ranges::min(counts(&runtime_metrics::leaderships)) == 1 &&
+                 std::ranges::max(counts(&runtime_metrics::replicas)) == 3;
+        },
+        5min);
+  }
+
+  std::vector<std::int64_t> counts(auto which) {
+    std::vector<std::int64_t> by_node;
+    for (machine_number at = 1; at <= cluster().machines(); ++at)
+      by_node.push_back(
+          static_cast<std::int64_t>((cluster().at(at).running->actors().metrics().*which).load()));
+    return by_node;
+  }
+
+  /// Returns how much the action adds to a counter of each node, beyond what the same time adds to
+  /// that of an idle node.
+  std::vector<std::int64_t> added_by(auto which, const std::function<void()>& action) {
+    run_for(2s);
+    const auto before = counts(which);
+    const auto began = cluster().time().now();
+    action();
+    come_to_rest();
+    run_for(1s);
+    auto added = counts(which);
+    cluster().run_for(cluster().time().now() - began);
+    const auto after_idle = counts(which);
+    for (std::size_t n = 0; n < added.size(); ++n)
+      added[n] -= before[n] + (after_idle[n] - added[n]);
+    return added;
+  }
+  std::int64_t total_of(auto which, const std::function<void()>& action) {
+    const auto added = added_by(which, action);
+    return std::reduce(added.begin(), added.end());
+  }
+};
+
+json purchase_at_once(const std::string& listing) {
+  return {{"listing_id", listing},
+          {"quantity", 1},
+          {"complete", {{"payment_method", "pm_card_visa"}}}};
+}
+
+/// The messages that the busiest node sends for 300 actions of each kind.
+struct busiest_node {
+  std::int64_t purchases;
+  std::int64_t searches;
+  std::int64_t reads;
+};
+
+/// Each thirtieth of the slots has one person, who buys and sells. The rates are those of the
+/// benchmark `cluster.scale`.
+busiest_node count_messages(std::uint32_t nodes, virtual_ns purchases_per_s = 80) {
+  constexpr std::size_t people_count = 30;
+  live_market market{nodes};
+  small_shop shop{market};
+  std::map<std::size_t, std::pair<market_client, std::string>> people;
+  for (int number = 0; people.size() < people_count; ++number) {
+    shop.seller = market.sign_up("person" + std::to_string(number));
+    const auto share =
+        initial_partition_of(entity_id_from_text(shop.seller.id)->slot, people_count);
+    if (people.contains(share)) continue;
+    shop.seller.post("/v1/me/seller");
+    people.try_emplace(share, shop.seller, shop.sell({{"quantity", 100}}));
+  }
+  const auto count = [&](virtual_ns per_s, const auto& start) {
+    return std::ranges::max(market.added_by(&runtime_metrics::messages_sent, [&] {
+      std::vector<std::shared_ptr<const route_response>> responses;
+      for (std::size_t n = 0; n < 10 * people_count; ++n) {
+        const auto buyer = 7 * n % people_count;
+        const auto seller = (buyer + 1 + 3 * (n / people_count)) % people_count;
+        responses.push_back(start(people.at(buyer).first, people.at(seller).second));
+        market.cluster().run_for(second_ns / per_s);
+      }
+      for (const auto& one : responses) REQUIRE(shop.admin.finish(one).status < 300);
+    }));
+  };
+  using enum http_method;
+  return {
+      .purchases = count(purchases_per_s,
+                         [](auto& who, const auto& id) {
+                           return who.start(post, "/v1/checkouts", purchase_at_once(id));
+                         }),
+      .searches = count(
+          160, [&](auto&, const auto&) { return shop.admin.start(get, "/v1/search?q=bicycle"); }),
+      .reads = count(
+          400, [&](auto&, const auto& id) { return shop.admin.start(get, "/v1/listings/" + id); })};
+}
+
+}  // namespace
+
+TEST_CASE("the requests of a purchase stay within their budget of work") {
+  constexpr auto round_trip = 80ms;
+  live_market market{3};
+  small_shop s{market};
+  s.separate_buyer();
+  std::vector<std::string> listings(3);
+  for (auto& id : listings) id = s.sell({{"quantity", 20}});
+  auto settings = s.admin.get("/admin/market").body;
+  settings["duties"] = {{"seller_kinds", {{"on", true}}}};
+  s.admin.put("/admin/market", settings);
+  std::int64_t waits = 0;
+  const auto post = [&](const std::string& path, const json& body = json::object()) {
+    const auto began = market.cluster().time().now();
+    const auto response = s.buyer.finish(s.buyer.start(http_method::post, path, body));
+    REQUIRE(response.status < 300);
+    waits += (market.cluster().time().now() - began) / (round_trip.count() * millisecond_ns);
+    return response.id();
+  };
+  struct {
+    std::int64_t waits, queries, proofs, messages;
+  } budget{};
+  std::function<void()> buy;
+  SECTION("by a cart of three lines") {
+    budget = {.waits = 10, .queries = 24, .proofs = 7, .messages = 215};
+    buy = [&] {
+      const auto cart = post("/v1/carts");
+      for (const auto& id : listings)
+        post("/v1/carts/" + cart + "/items", {{"listing_id", id}, {"quantity", 1}});
+      const auto checkout = "/v1/checkouts/" + post("/v1/checkouts", {{"cart_id", cart}});
+      post(checkout + "/reserve");
+      post(checkout + "/complete", {{"payment_method", "pm_card_visa"}});
+    };
+  }
+  SECTION("in one request") {
+    budget = {.waits = 4, .queries = 0, .proofs = 0, .messages = 0};
+    buy = [&] { post("/v1/checkouts", purchase_at_once(listings.front())); };
+  }
+  const auto entry = market.leader_of(*entity_id_from_text(s.buyer.id));
+  market.gateway().route_by([entry](const auto&) { return entry; });
+  buy();
+  CHECK(market.total_of(&runtime_metrics::reads, buy) <= budget.queries);
+  CHECK(market.total_of(&runtime_metrics::proofs, buy) <= budget.proofs);
+  CHECK(market.total_of(&runtime_metrics::messages_sent, buy) <= budget.messages);
+  // With slow Raft messages, the time of a request tells how often it has waited for a majority.
+  market.inject(delay(message<raft_message_batch>({.times = INT_MAX}), round_trip / 2));
+  std::set<std::int64_t> counted;
+  for (int run = 0; run < 5; ++run) {  // the simulated network delays a few messages by itself
+    market.run_for(2s);
+    waits = 0;
+    buy();
+    counted.insert(waits);
+  }
+  CHECK(*counted.begin() == budget.waits);
+}
+
+TEST_CASE("a larger cluster divides the messages of its busiest node") {
+  const auto three = count_messages(3);
+  const auto fifteen = count_messages(15);
+  CHECK(three.purchases <= 3'130);
+  CHECK(three.searches <= 35);
+  CHECK(three.reads <= 650);
+  CHECK(fifteen.purchases <= 1'055);
+  CHECK(fifteen.searches <= 275);
+  CHECK(fifteen.reads <= 177);
+  const auto thirty = count_messages(30);
+  CHECK(thirty.purchases <= 770);
+  // With a tenth of the rate, each of three nodes has the load of one of the thirty.
+  CHECK(5 * thirty.purchases <= count_messages(3, 8).purchases / 1000);
+}
+
+}  // namespace resalehub::simulation
