@@ -11,6 +11,7 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   cluster_latency.cpp
   cluster_purchases.cpp
   cluster_reads.cpp
+  cluster_scale.cpp
   commits.cpp
   comparison.cpp
   consumer.cpp

@@ -32,6 +32,8 @@ void measure_cluster_purchases(const settings& all, report& into);
 void measure_cluster_reads(const settings& all, report& into);
 void measure_cluster_costs(const settings& all, report& into);
 void measure_cluster_idle(const settings& all, report& into);
+void measure_cluster_scale(const settings& all, report& into);
+void measure_cluster_mixed(const settings& all, report& into);
 void measure_cluster_latency(const settings& all, report& into);
 void measure_cluster_failover(const settings& all, report& into);
 void measure_cluster_ban(const settings& all, report& into);

@@ -8,7 +8,6 @@
 namespace resalehub::bench {
 namespace {
 
-constexpr double flat_within = 2;
 constexpr double log_entries_max = 12;
 
 // -- adding to a cart -----------------------------------------------------------------------------
@@ -68,17 +67,18 @@ void report_adding(const settings& all, const endpoint& to, const std::vector<st
     first.add(add_at(all, to, 1, ids));
     fiftieth.add(add_at(all, to, 50, ids));
   }
-  const auto compare = [&](const char* name, double share) {
+  const auto compare = [&](const char* name, double share, double most) {
     figure found{.name = name,
                  .value = fiftieth.quantile_us(share) / first.quantile_us(share),
                  .unit = "times",
-                 .most = flat_within};
+                 .most = most,
+                 .goal = 1.2};
     found.details = {{"at_1_line_us", first.quantile_us(share)},
                      {"at_50_lines_us", fiftieth.quantile_us(share)}};
     into.add(std::move(found));
   };
-  compare("checkout.add_p50", 0.50);
-  compare("checkout.add_p99", 0.99);
+  compare("checkout.add_p50", 0.50, 1.5);
+  compare("checkout.add_p99", 0.99, 2);
 }
 
 // -- purchases ------------------------------------------------------------------------------------

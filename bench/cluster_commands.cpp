@@ -75,8 +75,8 @@ void measure_cluster_commands(const settings& all, report& into) {
   wait_until_quiet(nodes);
 
   series all_series[] = {{.connections = 1},
-                         {.connections = 64, .floor = 1.4, .goal = 3},
-                         {.connections = 256, .floor = 1.4, .goal = 3}};
+                         {.connections = 64, .floor = 1.5, .goal = 2.5},
+                         {.connections = 256, .floor = 1.5, .goal = 2.5}};
   for (int round = 0; round < all.rounds; ++round) {
     all.take_turn();
     for (auto& one : all_series) {

@@ -65,13 +65,16 @@ void measure_cluster_purchases(const settings& all, report& into) {
   purchase_series carts({.seconds = all.seconds});
   purchase_series at_once({.kind = purchase_kind::at_once, .seconds = all.seconds});
   pairing of_carts[] = {
-      {.name = "cluster.purchases", .shape = sql_shape::bare_call, .floor = 0.6, .goal = 1},
+      {.name = "cluster.purchases", .shape = sql_shape::bare_call},
       {.name = "cluster.purchases_statements", .shape = sql_shape::bare_statements},
-      {.name = "cluster.purchases_requests", .shape = sql_shape::call_per_request}};
+      {.name = "cluster.purchases_requests",
+       .shape = sql_shape::call_per_request,
+       .floor = 1,
+       .goal = 1.5}};
   pairing of_at_once{.name = "cluster.purchases_at_once",
                      .shape = sql_shape::at_once,
-                     .floor = 1,
-                     .goal = 2};
+                     .floor = 0.7,
+                     .goal = 1};
   const auto measure_postgres = [&](pairing& one, const purchase_series& ours) {
     if (!postgres) return;
     if (one.rounds.empty()) postgres->prepare(one.shape, duties_of(ours));

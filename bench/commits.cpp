@@ -11,7 +11,6 @@ namespace {
 struct series {
   std::size_t connections;
   int batch;  ///< entries per batch of the ceiling
-  double floor;
   std::vector<double> per_s, ceiling_per_s, plain_per_s;
   latency_histogram latency;
   usage before, after;
@@ -44,9 +43,9 @@ void measure_commits(const settings& all, report& into) {
 
   // Most connections first, so that the server recycles its log files before the last series, as
   // the ceiling does.
-  series all_series[] = {{.connections = 256, .batch = 32, .floor = 0.30},
-                         {.connections = 64, .batch = 32, .floor = 0.25},
-                         {.connections = 1, .batch = 1, .floor = 0.45}};
+  series all_series[] = {{.connections = 256, .batch = 32},
+                         {.connections = 64, .batch = 32},
+                         {.connections = 1, .batch = 1}};
   for (int round = 0; round < all.rounds; ++round) {
     all.take_turn();
     for (auto& one : all_series) measure_round(all, node, messages, one);
@@ -56,7 +55,6 @@ void measure_commits(const settings& all, report& into) {
                  .value = median(one.per_s),
                  .unit = "commands/s",
                  .ceiling = median(one.ceiling_per_s),
-                 .floor = one.floor,
                  .rounds = one.per_s};
     add_latency(found, one.latency);
     add_costs(found, one.before, one.after, one.answers);

@@ -30,7 +30,7 @@ struct settings {
   std::uint64_t log_entries = 1'000'000;
   /// "name=value" for the server; override those of the benchmark.
   std::vector<std::string> options;
-  double endurance_s = 600;
+  double endurance_s = 1800;
   /// True with --against, where benchmarks start neither etcd nor PostgreSQL.
   bool compares_programs = false;
   /// Call this before each round. With --against, it may let the other program measure first.

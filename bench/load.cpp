@@ -10,6 +10,7 @@
 #include <bit>
 #include <charconv>
 #include <chrono>
+#include <deque>
 #include <stdexcept>
 #include <utility>
 #include <vector>
@@ -171,6 +172,7 @@ class load_run {
       ::epoll_ctl(epoll_, EPOLL_CTL_ADD, clients_.back().socket(), &event);
     }
     timed_ = plan.measured_s > 0;
+    if (plan.per_s > 0) interval_ns_ = static_cast<std::int64_t>(1e9 / plan.per_s);
     begin_ns_ = now_ns() + static_cast<std::int64_t>(plan.warm_up_s * 1e9);
     end_ns_ = begin_ns_ + static_cast<std::int64_t>(plan.measured_s * 1e9);
   }
@@ -180,6 +182,7 @@ class load_run {
 
  private:
   void ask(std::size_t which);
+  int ask_in_turn();
   void take(std::size_t which);
   void check_time_limit() const;
 
@@ -189,6 +192,8 @@ class load_run {
   std::size_t waiting_ = 0;
   bool timed_ = false;
   std::int64_t begin_ns_ = 0, end_ns_ = 0;
+  std::int64_t interval_ns_ = 0, next_ns_ = now_ns();
+  std::deque<std::size_t> resting_;  ///< the connections that wait for their turn
   load_outcome outcome_;
 };
 
@@ -219,7 +224,17 @@ void load_run::take(std::size_t which) {
     outcome_.latency.record(answer.took_ns);
   }
   script_.take(which, answer);
-  if (!timed_ || now < end_ns_) ask(which);
+  if (!timed_ || now < end_ns_) interval_ns_ == 0 ? ask(which) : resting_.push_back(which);
+}
+
+/// Sends the requests that are due. Returns the milliseconds until the next one.
+int load_run::ask_in_turn() {
+  for (; !resting_.empty(); resting_.pop_front(), next_ns_ += interval_ns_) {
+    if (const auto left = next_ns_ - now_ns(); left > 0)
+      return static_cast<int>(left / 1'000'000) + 1;
+    ask(resting_.front());
+  }
+  return 1000;
 }
 
 void load_run::check_time_limit() const {
@@ -231,9 +246,12 @@ void load_run::check_time_limit() const {
 
 load_outcome load_run::run() {
   std::array<epoll_event, 256> events;
-  for (std::size_t i = 0; i < clients_.size(); ++i) ask(i);
-  while (waiting_ > 0) {
-    const int count = ::epoll_wait(epoll_, events.data(), events.size(), 1000);
+  for (std::size_t i = 0; i < clients_.size(); ++i) resting_.push_back(i);
+  for (;;) {
+    if (timed_ && now_ns() >= end_ns_) resting_.clear();
+    const int wait_ms = ask_in_turn();
+    if (waiting_ == 0 && resting_.empty()) break;
+    const int count = ::epoll_wait(epoll_, events.data(), events.size(), wait_ms);
     for (int i = 0; i < count; ++i) take(events[static_cast<std::size_t>(i)].data.u64);
     if (count <= 0) check_time_limit();
   }

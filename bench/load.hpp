@@ -54,6 +54,7 @@ struct load_plan {
   std::size_t connections = 1;
   double warm_up_s = 0;   ///< at the start, not counted
   double measured_s = 0;  ///< 0: until all requests are answered
+  double per_s = 0;       ///< if not 0, the connections take turns at sending requests at this rate
 };
 
 struct load_outcome {

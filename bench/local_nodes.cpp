@@ -64,7 +64,7 @@ bool has_ended(pid_t id) {
 /// 1000 below (links) must be free, too.
 std::uint16_t free_base() {
   const auto taken = [](std::uint16_t port) { return !can_bind(port); };
-  constexpr int nodes_most = 8, first = 12'000, last = 30'000;
+  constexpr int nodes_most = 16, first = 12'000, last = 30'000;
   auto base = static_cast<std::uint16_t>(first + ::getpid() % (last - first));
   for (int free = 0; free < nodes_most;) {
     const auto port = static_cast<std::uint16_t>(base + free);

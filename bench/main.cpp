@@ -66,6 +66,10 @@ constexpr benchmark benchmarks[] = {
      measure_cluster_reads},
     {"cluster.costs", "processor time of commands and purchases on 1, 3 and 5 nodes",
      measure_cluster_costs},
+    {"cluster.scale", "how well 9 and 15 nodes divide a steady load, compared with three",
+     measure_cluster_scale},
+    {"cluster.mixed", "reads, searches, chat and purchases together on three nodes",
+     measure_cluster_mixed},
     {"cluster.idle", "processor time of three idle nodes", measure_cluster_idle},
     {"cluster.latency", "time of a command and of a purchase for a single client of three nodes",
      measure_cluster_latency},
@@ -80,7 +84,7 @@ constexpr benchmark benchmarks[] = {
      measure_moving_to_node, true},
     {"moving.cluster", "the same on three nodes; runs only if named", measure_moving_to_cluster,
      true},
-    {"endurance", "ten minutes of purchases on three nodes, by the minute; runs only if named",
+    {"endurance", "30 minutes of purchases on three nodes, by the minute; runs only if named",
      measure_endurance, true},
 };
 

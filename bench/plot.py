@@ -10,7 +10,7 @@ from matplotlib.figure import Figure
 MEASURED_COLOUR, REFERENCE_COLOUR = "#1f6f5c", "#aab2b8"
 # The ceiling of a benchmark, where it has a short name.
 CEILINGS = {"cluster.commands": "etcd", "cluster.purchases": "PostgreSQL",
-            "channel": "broker", "consumer": "no consumer", "endurance": "first part"}
+            "channel": "broker", "consumer": "no consumer", "endurance": "early parts"}
 
 
 def format_number(value):
@@ -49,6 +49,21 @@ def draw(result):
     return image
 
 
+def draw_scale(result: dict) -> Figure:
+    """Draws the requests per second at which the busiest node would fill one core."""
+    image = Figure(figsize=(7, 2.8), layout="constrained")
+    for axes, kind in zip(image.subplots(1, 3), ("read", "search", "purchase")):
+        times = {int(one["name"].rpartition("_")[2]): one["value"] for one in result["figures"]
+                 if one["name"].startswith(f"scale.{kind}_ms_")}
+        nodes = list(times)
+        axes.plot(nodes, [1000 * n / times[nodes[0]] for n in nodes], "--", color=REFERENCE_COLOUR)
+        axes.plot(nodes, [1000 * n / times[n] for n in nodes], "o-", color=MEASURED_COLOUR)
+        axes.set(title=kind, xticks=nodes, xlabel="nodes", ylim=(0, None))
+    image.suptitle("Projection: requests per second with one core for each node; dashed: linear",
+                   fontsize=10)
+    return image
+
+
 def main():
     parser = argparse.ArgumentParser(prog="./bench.sh --plot", description=__doc__)
     parser.add_argument("--results", type=pathlib.Path, default="bench/results")
@@ -65,7 +80,8 @@ def main():
         result["figures"] = [one for one in result["figures"] if one["value"] is not None]
         if result["figures"]:
             path = options.images / f"bench-{result['name']}.svg"
-            draw(result).savefig(path, metadata={"Date": None})
+            image = draw_scale(result) if result["name"] == "cluster.scale" else draw(result)
+            image.savefig(path, metadata={"Date": None})
             print(path)
 
 

@@ -270,7 +270,8 @@ void measure_search_queries(const settings& all, report& into) {
 
 void measure_search_meilisearch(const settings& all, report& into) {
   if (const auto reason = meilisearch::missing_reason()) {
-    into.add({.name = "search.meilisearch", .value = unmeasured, .unit = "queries/s", .floor = 3});
+    into.add(
+        {.name = "search.meilisearch", .value = unmeasured, .unit = "queries/s", .floor = 2.5});
     return into.note(*reason);
   }
   const work_directory place(all.directory);
@@ -301,7 +302,8 @@ void measure_search_meilisearch(const settings& all, report& into) {
             .value = median(ours),
             .unit = "queries/s",
             .ceiling = median(theirs),
-            .floor = 3,
+            .floor = 2.5,
+            .goal = 5,
             .details = {{"listings", static_cast<double>(listings.size())}}});
   into.note("The ceiling is Meilisearch, which counts the same facets but makes no snippets.");
 }

@@ -17,12 +17,6 @@ request post(const person& who, std::string path, std::string body) {
           .keyed = true};
 }
 
-request purchase_at_once(const person& who, const std::string& listing) {
-  return post(who, "/v1/checkouts",
-              R"({"listing_id":")" + listing +
-                  R"(","quantity":1,"complete":{"payment_method":"pm_card_visa"}})");
-}
-
 /// A buyer who makes one purchase after another. A user has only one open cart, so each connection
 /// is another user.
 class shopper {
@@ -108,6 +102,12 @@ shop::shop(const endpoint& to)
     : people(sign_up(to, shoppers_count)),
       listings(
           publish_listings(to, sign_up_sellers(to, shop_sellers), {.listings = shop_listings})) {}
+
+request purchase_at_once(const person& who, const std::string& listing) {
+  return post(who, "/v1/checkouts",
+              R"({"listing_id":")" + listing +
+                  R"(","quantity":1,"complete":{"payment_method":"pm_card_visa"}})");
+}
 
 bool sells_at_once(const endpoint& to, const shop& where) {
   // An earlier program refuses the member `complete`.

@@ -43,6 +43,7 @@ struct shop {
   std::vector<std::string> listings;
 };
 
+request purchase_at_once(const person& who, const std::string& listing);
 /// Returns whether the program knows purchases in one request. If so, it has made one.
 bool sells_at_once(const endpoint& to, const shop& where);
 

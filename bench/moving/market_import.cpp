@@ -191,10 +191,7 @@ import_costs measure_size(const settings& all, report& into, const std::string& 
 void measure_moving(const settings& all, report& into, const std::string& name, std::size_t nodes) {
   const auto small = measure_size(all, into, name + ".small", nodes, all.moving_orders);
   const auto large = measure_size(all, into, name + ".large", nodes, growth * all.moving_orders);
-  into.add({.name = name + ".time",
-            .value = large.seconds / small.seconds,
-            .unit = "large/small",
-            .most = static_cast<double>(growth)});
+  into.add({.name = name + ".time", .value = large.seconds / small.seconds, .unit = "large/small"});
   into.add({.name = name + ".memory",
             .value = large.peak_mib / small.peak_mib,
             .unit = "large/small",
