@@ -20,6 +20,8 @@ pub struct Group {
     core: RawNode<Tail>,
     history: History,
     election_ticks: usize,
+    /// Ticks since the leader has last sent something that makes a heartbeat needless.
+    quiet_ticks: usize,
     stored_term: u64,
     stored_vote: u64,
     stored_commit: u64,
@@ -54,6 +56,7 @@ impl Group {
             core,
             history: History::default(),
             election_ticks: config.election_tick,
+            quiet_ticks: 0,
             stored_term,
             stored_vote,
             stored_commit,
@@ -79,8 +82,23 @@ impl Group {
     /// timeout while its log is not durable.
     pub fn tick(&mut self) {
         let raft = &self.core.raft;
-        if self.is_leader() || !raft.promotable() || may_campaign(raft) {
+        if self.is_leader() {
+            self.tick_as_leader();
+        } else if !raft.promotable() || may_campaign(raft) {
             self.core.tick();
+        }
+    }
+
+    /// Replaces the heartbeats of raft-rs, which come at fixed times whatever else was sent.
+    fn tick_as_leader(&mut self) {
+        let raft = &mut self.core.raft;
+        let earlier = raft.msgs.len();
+        raft.tick();
+        raft.msgs.truncate(earlier);
+        self.quiet_ticks += 1;
+        if self.quiet_ticks >= raft.heartbeat_timeout() {
+            self.quiet_ticks = 0;
+            raft.ping();
         }
     }
 
@@ -128,7 +146,12 @@ impl Group {
         if !self.is_leader() || self.core.propose(Vec::new(), bytes.to_vec()).is_err() {
             return 0;
         }
-        self.last_index()
+        // A member that is behind needs heartbeats, because their responses resume its appends.
+        let index = self.last_index();
+        if self.core.raft.prs().iter().all(|(_, member)| member.matched + 1 == index) {
+            self.quiet_ticks = 0;
+        }
+        index
     }
 
     /// Asks for a confirmation that the leader still leads. Returns false if raft-rs would drop the
@@ -144,7 +167,12 @@ impl Group {
             // The leader keeps the reads of all members in one table, so the key contains our id.
             let mut key = raft.id.to_le_bytes().to_vec();
             key.extend_from_slice(&context.to_le_bytes());
+            let earlier = raft.msgs.len();
             self.core.read_index(key);
+            // The only voter sends nothing for a read, but its learners need heartbeats.
+            if self.core.raft.msgs.len() > earlier {
+                self.quiet_ticks = 0;
+            }
         }
         possible
     }
