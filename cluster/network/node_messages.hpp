@@ -104,6 +104,10 @@ struct remote_request {
   bool needs_proof = true;
   std::uint64_t expected_leadership = 0;
 };
+struct remote_requests {
+  static constexpr std::uint32_t since_format = 8;
+  std::vector<remote_request> requests;
+};
 
 /// The leader of a partition as far as the sender knows. `node` is 0 if the sender knows no leader.
 struct leader_hint {
@@ -312,7 +316,7 @@ using node_message =
     std::variant<raft_message_batch, membership_query, membership_ended, remote_request,
                  remote_responses, remote_scan, remote_rows, leadership_announcement, remote_pushes,
                  snapshot_part, snapshot_acknowledgement, node_report, replica_command, roster,
-                 idle_announcement, cluster_replaced, replica_checksum>;
+                 idle_announcement, cluster_replaced, replica_checksum, remote_requests>;
 
 std::string encoded(const node_message& message);
 /// Returns nothing if the bytes are invalid or the message is of an unknown type.

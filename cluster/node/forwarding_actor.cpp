@@ -9,6 +9,8 @@
 namespace resalehub {
 namespace {
 
+constexpr int requests_per_turn_max = 64;
+
 /// Sends rows of this node's replicas to the forwarding actor, which treats them like the rows of
 /// another node.
 class local_scan_sink final : public scan_sink {
@@ -39,8 +41,9 @@ caf::behavior forwarding_actor::make_behavior() {
   exit_node_on_exception(*this, node_.ports.on_fatal_error);
   return {[this](request_envelope& request) {
             node_.forwarding_queue.fetch_sub(1, std::memory_order_relaxed);
+            if (node_.cluster_format >= remote_requests::since_format) forwarder_.gather();
             forward_or_redirect(std::move(request));
-            finish_turn();
+            if (mailbox().empty() || ++requests_in_turn_ == requests_per_turn_max) finish_turn();
           },
           [this](peer_message& from_peer) {
             std::visit([&](auto& one) { handle_message(from_peer.node, one); }, from_peer.message);
@@ -78,6 +81,8 @@ void forwarding_actor::on_exit() {
 }
 
 void forwarding_actor::finish_turn() {
+  forwarder_.flush();
+  requests_in_turn_ = 0;
   forwarder_.deliver_responses();
   node_.forwarders[number_].needs_ticks.store(forwarder_.pending_count() > 0,
                                               std::memory_order_relaxed);

@@ -56,6 +56,7 @@ class forwarding_actor : public caf::event_based_actor, private request_forwarde
 
   node_context& node_;
   const std::size_t number_;
+  int requests_in_turn_ = 0;
   leader_directory leaders_;
   request_forwarder forwarder_;
   std::shared_ptr<scan_sink> own_rows_;

@@ -51,6 +51,10 @@ void peer_intake::pass_on(node_number from, remote_request remote) {
   node_.send_to_partition(std::move(request));
 }
 
+void peer_intake::pass_on(node_number from, remote_requests batch) {
+  for (auto& one : batch.requests) pass_on(from, std::move(one));
+}
+
 void peer_intake::pass_on(node_number from, remote_responses responses) {
   std::map<std::uint64_t, remote_responses> by_forwarder;
   for (auto& one : responses.answers)

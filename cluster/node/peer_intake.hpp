@@ -19,6 +19,7 @@ class peer_intake {
 
   void pass_on(node_number from, raft_message_batch batch);
   void pass_on(node_number from, remote_request remote);
+  void pass_on(node_number from, remote_requests batch);
   void pass_on(node_number from, remote_responses responses);
   void pass_on(node_number from, remote_scan request);
   void pass_on(node_number from, remote_rows rows);

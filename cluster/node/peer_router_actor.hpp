@@ -98,7 +98,8 @@ class peer_router_actor : public caf::event_based_actor {
   void handle_message(node_number from, replica_checksum& checksum);
   template <class Message>
   requires boost::mp11::mp_contains<
-      std::tuple<remote_request, remote_responses, remote_scan, remote_rows>, Message>::value void
+      std::tuple<remote_request, remote_requests, remote_responses, remote_scan, remote_rows>,
+      Message>::value void
   handle_message(node_number, Message&) {
     fail("requests and responses pass the peer router by");
   }

@@ -11,6 +11,9 @@
 namespace resalehub {
 namespace {
 
+/// Limit on the bodies of gathered requests. A larger one travels alone.
+constexpr std::size_t gathered_bytes_max = 64u << 10;
+
 problem no_leader_problem() {
   return {code::shard_unavailable, "this partition has no leader now"};
 }
@@ -111,10 +114,30 @@ void request_forwarder::send_to_leader(std::uint64_t ticket) {
     requests_.erase(found);
     return owner_.send_to_partition(std::move(request));
   }
-  if (!owner_.send(leader, make_remote_request(entry.envelope, ticket, now))) return;
+  const auto bytes = entry.envelope.body.size();
+  if (gathered_bytes_ + bytes > gathered_bytes_max) flush();
+  gathered_bytes_ += bytes;
+  gathered_[leader].requests.push_back(make_remote_request(entry.envelope, ticket, now));
   entry.sent_to = leader;
   entry.sent_at = now;
-  count(ports_.metrics, &runtime_metrics::requests_forwarded);
+  if (!is_gathering_) flush();
+}
+
+void request_forwarder::flush() {
+  is_gathering_ = false;
+  gathered_bytes_ = 0;
+  for (auto& [node, batch] : std::exchange(gathered_, {})) {
+    std::vector<std::uint64_t> tickets(batch.requests.size());
+    std::ranges::transform(batch.requests, tickets.begin(), &remote_request::ticket);
+    if (tickets.size() == 1 ? owner_.send(node, std::move(batch.requests.front()))
+                            : owner_.send(node, std::move(batch))) {
+      count(ports_.metrics, &runtime_metrics::requests_forwarded, tickets.size());
+      continue;
+    }
+    for (const auto ticket : tickets)
+      if (const auto found = requests_.find(ticket); found != requests_.end())
+        found->second.sent_to = 0;
+  }
 }
 
 void request_forwarder::finish_request(std::uint64_t ticket, result<answer> outcome) {
@@ -169,6 +192,7 @@ void request_forwarder::on_leader_found(keys::partition_number partition) {
 }
 
 void request_forwarder::on_node_lost(node_number peer) {
+  flush();
   std::vector<std::uint64_t> perhaps_executed, parts;
   for (auto& [ticket, entry] : requests_) {
     if (entry.sent_to != peer) continue;

@@ -53,6 +53,9 @@ class request_forwarder {
   static std::uint64_t number_in(std::uint64_t ticket) { return ticket >> number_shift; }
 
   void send(request_envelope request);
+  /// Until `flush`, gathers the requests to each node in one message.
+  void gather() { is_gathering_ = true; }
+  void flush();
   void route_scan(scan request);
   void receive(node_number from, remote_responses responses);
   void receive(remote_rows rows);
@@ -132,6 +135,9 @@ class request_forwarder {
   /// Maps the ticket of each part of a scan to the number of the whole scan.
   std::unordered_map<std::uint64_t, std::uint64_t> list_of_part_;
   response_batches responses_;
+  bool is_gathering_ = false;
+  std::map<node_number, remote_requests> gathered_;
+  std::size_t gathered_bytes_ = 0;
 };
 
 }  // namespace resalehub

@@ -30,6 +30,10 @@ bool is_command(const request_envelope& request) {
   return request.mode == request_mode::command || request.mode == request_mode::keyed;
 }
 
+bool is_proved_on_arrival(const request_envelope& request) {
+  return request.mode == request_mode::query && request.needs_proof;
+}
+
 /// Returns true if the disk is nearly full and the request is a client's command that adds data.
 /// Timers and deliveries are accepted because they complete work that has begun, and some entity
 /// kinds because their commands free space.
@@ -150,6 +154,8 @@ void entity_host::accept_request(request_envelope request) {
   }
   if (!entry.awaiting_record && is_refused_on_full_disk(entry.envelope, ports_))
     return respond_and_erase(number, full_disk_problem());
+  // A proof may begin as soon as the query is here, so queries that arrive together share one.
+  if (is_proved_on_arrival(entry.envelope)) unconfirmed_.push_back(number);
   if (runs_rules && gate() != nullptr) pass_gate(number, entry.envelope);
   else send_to_entity(number);
 }
@@ -492,8 +498,8 @@ void entity_host::respond_after_leadership_proof(std::uint64_t number, pending_r
   entry.after_batch = entities_.find(entry.envelope.to)->last_batch;
   if (entry.envelope.mode == request_mode::inspect) batches_.await(entry.after_batch);
   if (has_bug(bug::reads_uncommitted) && !is_command(entry.envelope)) entry.after_batch = 0;
-  entry.leadership_confirmed = !entry.envelope.needs_proof && entry.outcome->ok();
-  if (!entry.leadership_confirmed) unconfirmed_.push_back(number);
+  if (!entry.envelope.needs_proof && entry.outcome->ok()) entry.leadership_confirmed = true;
+  else if (!is_proved_on_arrival(entry.envelope)) unconfirmed_.push_back(number);
   if (entry.after_batch == batches_.open.number) {
     batches_.open.requests.push_back(number);
   } else if (entry.after_batch > last_completed_batch_for(entry)) {

@@ -184,6 +184,7 @@ std::vector<matrix_row> rows() {
       with_a_loss<membership_query>(),
       with_a_loss<membership_ended>(),
       ordinary<remote_request>(),
+      ordinary<remote_requests>(),
       ordinary<remote_responses>(),
       ordinary<remote_scan>(),
       ordinary<remote_rows>(),
