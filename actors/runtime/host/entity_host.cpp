@@ -583,7 +583,9 @@ void entity_host::respond_if_ready(std::uint64_t number) {
     return finish_inspection(number, *entry);
   if (is_command(envelope) && entry->outcome->ok())
     (*entry->outcome)->commit = {.partition = number_, .index = committed_index_};
-  requests_.respond_to_waiters(*entry, *entry->outcome);
+  if (envelope.mode == request_mode::query && entry->waiters.size() == 1)  // no retry needs a copy
+    requests_.respond(std::exchange(entry->waiters, {}).front(), std::move(*entry->outcome));
+  else requests_.respond_to_waiters(*entry, *entry->outcome);
   if (!envelope.trigger_key.empty() && !keys::is_timer(envelope.trigger_key))
     outbox_.remove(envelope.trigger_key);
   const auto entity = envelope.to;
