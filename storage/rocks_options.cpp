@@ -56,6 +56,19 @@ rocksdb::DBOptions database_options(const store_options& options,
   return chosen;
 }
 
+/// Returns how many flushed files a family collects before it is compacted. Keys are random, so
+/// each such compaction rewrites all of the next level; but each file slows down every scan.
+int files_before_compaction(family column_family) {
+  switch (column_family) {
+    case family::events:  // written once, and seldom read
+    case family::requests:
+    case family::records: return 12;  // read only by key, behind Bloom filters
+    case family::rows: return 8;
+    case family::queue: break;  // short-lived, and scans must step over its tombstones
+  }
+  return 4;
+}
+
 rocksdb::BlockBasedTableOptions table_options() {
   rocksdb::BlockBasedTableOptions table;
   table.checksum = rocksdb::kXXH3;
@@ -126,6 +139,11 @@ rocksdb::ColumnFamilyOptions state_family_options(family column_family,
                                                   std::shared_ptr<rocksdb::Cache> cache) {
   auto chosen = position_family_options(options);
   chosen.compression = rocksdb::kLZ4Compression;
+  const int more_files =
+      files_before_compaction(column_family) - chosen.level0_file_num_compaction_trigger;
+  chosen.level0_file_num_compaction_trigger += more_files;
+  chosen.level0_slowdown_writes_trigger += more_files;
+  chosen.level0_stop_writes_trigger += more_files;
   // The rows of a round are sorted, so the search for a row's place starts at the previous one.
   chosen.memtable_insert_with_hint_prefix_extractor.reset(rocksdb::NewFixedPrefixTransform(0));
   auto table = table_options();
