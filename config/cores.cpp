@@ -136,7 +136,8 @@ thread_counts thread_counts_of(const options& set) {
   return {.cores = cores,
           .workers = choose(set.cluster_workers, has_replicas ? cores / 2 : cores / 8),
           .loops = choose(set.http_threads, has_clients ? cores_of_loops : 1),
-          .search_threads = choose(set.search_threads, has_replicas ? cores / 4 : 1),
+          .search_threads = choose(set.search_threads,
+                                   has_replicas ? std::max(cores / 4, std::min(cores, 2)) : 1),
           .shards = std::clamp(cores / 4, 1, shards_max)};
 }
 

@@ -708,8 +708,8 @@ struct options {
       "search.threads",
       0,
       {0, 256},
-      "Searches that this node answers at the same time. 0: a quarter of node.cores, from 1 to 32; "
-      "1 on a gateway node."};
+      "Searches that this node answers at the same time. 0: a quarter of node.cores, at most 32, "
+      "and at least 2 with two cores; 1 on a gateway node."};
   option<std::int64_t> entities_memory_bytes{
       all,
       "entities.memory_bytes",

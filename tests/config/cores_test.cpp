@@ -94,7 +94,8 @@ TEST_CASE("threads follow the cores and the role, unless their number is set") {
   CHECK(counts_with({}) == counts{1, 1, 1});
   for (const auto* role : {"all", "gateway", "data"})
     CHECK(counts_with({{"node.cores", "2"}, {"node.role", role}}) ==
-          counts{1, role == std::string_view{"data"} ? 1 : 2, 1});
+          counts{1, role == std::string_view{"data"} ? 1 : 2,
+                 role == std::string_view{"gateway"} ? 1 : 2});
   CHECK(counts_with({{"node.cores", "8"}}) == counts{4, 2, 2});
   CHECK(counts_with({{"node.cores", "32"}}) == counts{16, 10, 8});
   CHECK(counts_with({{"node.cores", "4096"}}) == counts{32, 32, 32});
