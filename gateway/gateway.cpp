@@ -7,6 +7,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
+#include "actors/entity/channels.hpp"
 #include "base/check.hpp"
 #include "gateway/api/catalog/imports/import_threads.hpp"
 #include "gateway/api/catalog/imports/picture_downloader.hpp"
@@ -34,9 +35,12 @@ class push_broadcaster final : public push_network {
   explicit push_broadcaster(gateway_services& shared) : shared_(shared) {}
 
   void publish(std::vector<push> batch) override {
-    for (const auto& one : batch)
+    for (const auto& one : batch) {
       if (one.channel == access_channel) recheck_on_all_loops(*id_from_text<user_id>(one.body));
-    std::erase_if(batch, [](const push& one) { return one.channel == access_channel; });
+      if (one.channel == names_channel)
+        forget_name_on_all_loops(shared_, *id_from_text<user_id>(one.body));
+    }
+    std::erase_if(batch, [](const push& one) { return one.channel.starts_with('$'); });
     std::vector<loop_state*> receivers;
     for (const auto& loop : shared_.loops)
       if (loop->channels.connection_count() > 0) receivers.push_back(loop.get());
@@ -49,8 +53,10 @@ class push_broadcaster final : public push_network {
 
   void on_pushes_lost() override {
     for (const auto& loop : shared_.loops)
-      if (loop->channels.connection_count() > 0)
-        boost::asio::post(loop->executor, [state = loop.get()] { catch_up_channels(*state); });
+      boost::asio::post(loop->executor, [state = loop.get()] {
+        state->names.expire_all();
+        if (state->channels.connection_count() > 0) catch_up_channels(*state);
+      });
   }
 
   void listen(std::string_view, std::function<void()> then) override { then(); }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "actors/accounts/user/user.hpp"
+#include "actors/entity/channels.hpp"
 #include "gateway/routing/loop_state.hpp"
 #include "gateway/routing/nearest_reads.hpp"
 
@@ -38,9 +39,14 @@ rated_name name_cache::last_known(const user_id& user) const {
   return found != names_.end() ? found->second.name : rated_name{};
 }
 
-void name_cache::insert(const user_id& user, rated_name name, instant now) {
+void name_cache::insert(const user_id& user, rated_name name, instant until) {
   if (names_.size() >= names_max && !names_.contains(user)) names_.clear();
-  names_.insert_or_assign(user, known_name{.name = std::move(name), .until = now + lifetime});
+  names_.insert_or_assign(user, known_name{.name = std::move(name), .until = until});
+}
+
+void name_cache::expire_all() {
+  for (auto& [user, known] : names_) known.until = {};
+  ++changes_;
 }
 
 std::vector<user_id> fill_in_cached_names(loop_state& loop, document_reader& found) {
@@ -61,10 +67,15 @@ task<void> fill_in_missing_names(loop_state& loop, const std::vector<user_id>& m
   const auto deadline = loop.shared.ports.clock.steady_now() + wait_max;
   using query = user::read_public_profile;
   std::vector<request_envelope> requests;
+  // A new leader expires all names, so a deposed one may answer.
   for (const auto& id : missing)
-    requests.push_back(request_to(id, query{}, gateway_caller, deadline));
+    requests.emplace_back(request_to(id, query{}, gateway_caller, deadline)).needs_proof = false;
+  const auto changes_before = loop.names.changes();
   auto profiles = co_await await_replies<user::protocol::reply_to<query>>(
       query_nearest(loop, std::move(requests), age));
+  const bool gets_pushes =
+      loop.names.changes() == changes_before && !loop.shared.options.has_homes() &&
+      loop.shared.ports.entities.cluster_format() >= names_channel_since_format;
   std::unordered_map<user_id, rated_name> names;
   for (std::size_t i = 0; i < missing.size(); ++i) {
     auto& known = profiles[i];
@@ -72,9 +83,10 @@ task<void> fill_in_missing_names(loop_state& loop, const std::vector<user_id>& m
       names[missing[i]] = {.name = std::move(known->display_name), .rating = known->rating};
     else if (known.problem().code != code::not_found)
       names[missing[i]] = loop.names.last_known(missing[i]);
+    // A failed lookup is cached, too, so that not every response waits for an unreachable node.
+    const auto lifetime = known && gets_pushes ? name_cache::lifetime : name_cache::short_lifetime;
+    loop.names.insert(missing[i], names[missing[i]], loop.shared.now() + lifetime);
   }
-  // A failed lookup is cached, too, so that not every response waits for an unreachable node.
-  for (const auto& id : missing) loop.names.insert(id, names[id], loop.shared.now());
   set_names(found, [&](const user_id& id) { return names.contains(id) ? &names[id] : nullptr; });
 }
 

@@ -25,18 +25,27 @@ struct rated_name {
   std::optional<resalehub::rating> rating = {};
 };
 
-/// Names that were looked up in the last seconds.
+/// Names that were looked up lately. With a short lifetime, the nodes of a large cluster would miss
+/// nearly always, so a push to `names_channel` removes a changed name.
 class name_cache {
  public:
-  /// A name that was changed at another node may show for this long.
-  static constexpr milliseconds lifetime{2'000};
+  static constexpr milliseconds lifetime{300'000};
+  /// For a name whose push may have come already, or may not come.
+  static constexpr milliseconds short_lifetime{2'000};
 
   /// Returns null if the name is not known or too old. The pointer is valid until the next change.
   const rated_name* find(const user_id& user, instant now) const;
   /// Returns the name however old it is, or an empty one.
   rated_name last_known(const user_id& user) const;
-  void insert(const user_id& user, rated_name name, instant now);
-  void remove(const user_id& user) { names_.erase(user); }
+  void insert(const user_id& user, rated_name name, instant until);
+  void remove(const user_id& user) {
+    names_.erase(user);
+    ++changes_;
+  }
+  /// Call this when pushes may be lost.
+  void expire_all();
+  /// Counts the calls of `remove` and `expire_all`.
+  std::uint64_t changes() const { return changes_; }
 
  private:
   static constexpr std::size_t names_max = 10'000;
@@ -45,6 +54,7 @@ class name_cache {
     instant until;
   };
   std::unordered_map<user_id, known_name> names_;
+  std::uint64_t changes_ = 0;
 };
 
 /// Fills in the cached names. Returns the people whose names are not cached.

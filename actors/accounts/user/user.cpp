@@ -11,6 +11,7 @@
 #include "actors/accounts/user/user_name.hpp"
 #include "actors/accounts/user/user_seller.hpp"
 #include "actors/accounts/user/user_sign_in_rules.hpp"
+#include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/staff_list.hpp"
@@ -273,6 +274,21 @@ decision_result handle(const state& s, const open_seller& c, const context& ctx)
   return d;
 }
 
+/// Gateways keep names and ratings (gateway/routing/people.hpp). Comparing the states covers every
+/// event that changes them; those of purchases are spared the copy.
+decision_result announce_name(const state& s, decision_result made) {
+  const auto is_of_cart = [](const event& e) { return is_one_of<cart_opened, cart_closed>(e); };
+  if (!made || s.phase != phase::active || std::ranges::all_of(made->events, is_of_cart))
+    return made;
+  auto after = s;
+  for (const auto& e : made->events) user::apply(after, e);
+  if (after.phase != s.phase || public_name(after) != public_name(s) ||
+      packed(after.reviews.as_seller) != packed(s.reviews.as_seller))
+    made->effects.emplace_back(
+        push{.channel = std::string{names_channel}, .type = {}, .body = to_text(s.id)});
+  return made;
+}
+
 decision_result handle(const state& s, const open_cart& c, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
   const open_cart_response pointer{.cart_id = s.cart ? *s.cart : ctx.make_id<cart_id>(s.id.slot),
@@ -335,7 +351,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
             std::is_same_v<Command, sign_up> || std::is_same_v<Command, receive_answer>;
         if (!is_adoption<Command> && !of_registration && s.phase != phase::active)
           return entity_not_found();
-        return enforce_access(s, handle(s, one, ctx));
+        return announce_name(s, enforce_access(s, handle(s, one, ctx)));
       },
       c);
 }

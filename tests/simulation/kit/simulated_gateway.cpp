@@ -47,6 +47,7 @@ class simulated_gateway::parts final : entity_router, node_status {
     const bool is_admin =
         request.path.starts_with("/admin") || request.path.starts_with("/sandbox");
     auto& listener = is_admin ? gateway_.admin_application() : gateway_.public_application();
+    follow_pushes();
     const auto kept = std::make_shared<http_request>(std::move(request));
     boost::asio::co_spawn(
         loop_.get_executor(), listener.respond(*kept),
@@ -65,6 +66,19 @@ class simulated_gateway::parts final : entity_router, node_status {
     made.rates = {};
     made.carrier = carrier_.get();
     return made;
+  }
+  /// The gateway gets the pushes of the first machine's node.
+  void follow_pushes() {
+    auto& first = cluster_.at(1);
+    if (!first.running || std::exchange(followed_, first.generation) == first.generation) return;
+    gateway_.pushes().on_pushes_lost();
+    const std::weak_ptr weak = pushes_;
+    first.running->watchers.on_push = [weak](const push& one) {
+      if (const auto sink = weak.lock()) (*sink)->publish({one});
+    };
+    first.running->watchers.on_loss = [weak] {
+      if (const auto sink = weak.lock()) (*sink)->on_pushes_lost();
+    };
   }
   void run_handlers() {
     loop_.restart();
@@ -111,6 +125,8 @@ class simulated_gateway::parts final : entity_router, node_status {
   /// They own the waiting handlers, which must end before the loop. The cluster outlives it.
   std::set<std::shared_ptr<void>> sinks_;
   gateway gateway_;
+  std::shared_ptr<push_sink*> pushes_ = std::make_shared<push_sink*>(&gateway_.pushes());
+  std::uint64_t followed_ = 0;  ///< the generation of that node
 };
 
 simulated_gateway::simulated_gateway(simulated_cluster& cluster, const options& set,

@@ -125,6 +125,7 @@ test_market::test_market(const market_options& given)
                     .flaky = given.flaky,
                     .settings = &settings}),
       gateway_(cluster(), set, settings) {
+  cluster().environment().has_watchers = true;
   cluster().webhook_receiver().respond = [](const std::string&, const std::string&) {
     webhook::outcome accepted{};
     accepted.attempt.response_status = 200;

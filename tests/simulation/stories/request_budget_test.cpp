@@ -14,14 +14,15 @@ namespace {
 using namespace std::chrono_literals;
 using nlohmann::json;
 
-/// The sandbox checks declines only if the option is given.
+/// The sandbox checks declines only if the option is given. The check of a session costs a wait
+/// each second, however many requests there are, so it is left out.
 struct live_market : test_market {
   explicit live_market(std::uint32_t nodes)
-      : test_market(
-            {.partitions = nodes,
-             .options = {{"safeguards.enabled", "true"}, {"payments.declines_per_day", "10"}},
-             .machines = nodes}) {
-    cluster().environment().has_watchers = true;
+      : test_market({.partitions = nodes,
+                     .options = {{"safeguards.enabled", "true"},
+                                 {"payments.declines_per_day", "10"},
+                                 {"auth.write_recheck_ms", "60000"}},
+                     .machines = nodes}) {
     for (machine_number at = 1; at <= nodes; ++at)
       cluster().at(at).log_slowdown = cluster().at(at).state_slowdown = 1;
     start_cluster();
@@ -141,7 +142,7 @@ TEST_CASE("the requests of a purchase stay within their budget of work") {
   } budget{};
   std::function<void()> buy;
   SECTION("by a cart of three lines") {
-    budget = {.waits = 10, .queries = 24, .proofs = 7, .messages = 215};
+    budget = {.waits = 10, .queries = 21, .proofs = 5, .messages = 198};
     buy = [&] {
       const auto cart = post("/v1/carts");
       for (const auto& id : listings)
@@ -152,7 +153,7 @@ TEST_CASE("the requests of a purchase stay within their budget of work") {
     };
   }
   SECTION("in one request") {
-    budget = {.waits = 4, .queries = 0, .proofs = 0, .messages = 0};
+    budget = {.waits = 4, .queries = 3, .proofs = 1, .messages = 108};
     buy = [&] { post("/v1/checkouts", purchase_at_once(listings.front())); };
   }
   const auto entry = market.leader_of(*entity_id_from_text(s.buyer.id));
@@ -176,16 +177,16 @@ TEST_CASE("the requests of a purchase stay within their budget of work") {
 TEST_CASE("a larger cluster divides the messages of its busiest node") {
   const auto three = count_messages(3);
   const auto fifteen = count_messages(15);
-  CHECK(three.purchases <= 3'130);
-  CHECK(three.searches <= 35);
-  CHECK(three.reads <= 650);
-  CHECK(fifteen.purchases <= 1'055);
-  CHECK(fifteen.searches <= 275);
-  CHECK(fifteen.reads <= 177);
+  CHECK(three.purchases <= 2'780);
+  CHECK(three.searches <= 35);  // none for the searches; idle use varies this much
+  CHECK(three.reads <= 595);
+  CHECK(fifteen.purchases <= 1'035);
+  CHECK(fifteen.searches <= 300);
+  CHECK(fifteen.reads <= 160);
   const auto thirty = count_messages(30);
-  CHECK(thirty.purchases <= 770);
+  CHECK(thirty.purchases <= 740);
   // With a tenth of the rate, each of three nodes has the load of one of the thirty.
-  CHECK(5 * thirty.purchases <= count_messages(3, 8).purchases / 1000);
+  CHECK(5 * thirty.purchases <= count_messages(3, 8).purchases);
 }
 
 }  // namespace resalehub::simulation

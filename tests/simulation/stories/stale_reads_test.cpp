@@ -79,4 +79,20 @@ TEST_CASE("a follower's search waits for a change that it has received") {
   }
 }
 
+TEST_CASE("a gateway keeps a seller's name and rating until they change") {
+  test_market market;
+  small_shop s{market};
+  const auto listing = "/v1/listings/" + s.listing;
+  const auto order = s.deliver(s.buy());
+  s.admin.get(listing);
+  market.run_for(5s);
+  int requests = 0;
+  market.gateway().route_by([&](const auto&) { return ++requests, 0; });
+  s.admin.get(listing).expect("/seller/display_name", "seller");
+  CHECK(requests == 1);
+  s.buyer.post(order + "/reviews", {{"rating", 5}});
+  s.seller.post(order + "/reviews", {{"rating", 4}});
+  s.admin.get(listing).expect("/seller/rating/count", 1);
+}
+
 }  // namespace resalehub::simulation
