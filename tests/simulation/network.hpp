@@ -93,6 +93,7 @@ class network {
   void resume(machine_number machine);
   /// Ends all faults and pauses.
   void heal();
+  void end_outliers() { options_.travel_time.tail_per_million = 0; }
 
   const network_counts& counts() const { return counts_; }
 

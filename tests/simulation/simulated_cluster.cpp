@@ -687,6 +687,11 @@ void simulated_cluster::pause(simulated_machine& of, virtual_ns duration) {
   });
 }
 
+void simulated_cluster::make_steady() {
+  network_.end_outliers();
+  for (auto& one : machines_) one->log_slowdown = one->state_slowdown = 1;
+}
+
 void simulated_cluster::end_faults() {
   network_.heal();
   for (auto& one : machines_) {

@@ -72,6 +72,8 @@ class simulated_cluster {
   bool run_until_true(const std::function<bool()>& condition, virtual_ns limit);
   /// Ends all faults and starts all machines.
   void end_faults();
+  /// Makes all disks fast and delays no single messages any more, for tests that measure time.
+  void make_steady();
 
   // -- clients ------------------------------------------------------------------------------------
   /// Sends a request to the node on a machine. `on_response` is called exactly once, never from

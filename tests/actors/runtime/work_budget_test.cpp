@@ -34,19 +34,28 @@ work total_work(simulated_node& node) {
   return total;
 }
 
-/// Counts the second run of `action`, because the first also creates entities such as an inbox.
+/// Leaves out the first run of `action`, which also creates entities such as an inbox. The random
+/// order of the node's steps decides whether two decisions share a row, so the least of three
+/// further runs counts.
 void check_work(simulated_node& node, const std::function<void()>& action, const work& budget) {
-  action();
-  const auto before = total_work(node);
-  action();
-  const auto after = total_work(node);
-  REQUIRE(after.decisions > before.decisions);
-  CHECK(after.decisions - before.decisions <= budget.decisions);
-  CHECK(after.log_entries - before.log_entries <= budget.log_entries);
-  CHECK(after.rows - before.rows <= budget.rows);
-  CHECK(after.row_writes - before.row_writes <= budget.row_writes);
-  CHECK(after.row_bytes - before.row_bytes <= budget.row_bytes);
-  CHECK(after.log_bytes - before.log_bytes <= budget.log_bytes);
+  std::array<work, 4> totals;
+  for (auto& total : totals) {
+    action();
+    total = total_work(node);
+  }
+  const auto least = [&](std::uint64_t work::*figure) {
+    auto found = UINT64_MAX;
+    for (std::size_t run = 1; run < totals.size(); ++run)
+      found = std::min(found, totals[run].*figure - totals[run - 1].*figure);
+    return found;
+  };
+  REQUIRE(least(&work::decisions) > 0);
+  CHECK(least(&work::decisions) <= budget.decisions);
+  CHECK(least(&work::log_entries) <= budget.log_entries);
+  CHECK(least(&work::rows) <= budget.rows);
+  CHECK(least(&work::row_writes) <= budget.row_writes);
+  CHECK(least(&work::row_bytes) <= budget.row_bytes);
+  CHECK(least(&work::log_bytes) <= budget.log_bytes);
 }
 
 }  // namespace
@@ -85,11 +94,11 @@ TEST_CASE("a purchase by cart, in seven requests, stays within its budget of wor
   SECTION("from one seller") {
     sellers.assign(3, user_id{sellers.front()});
     budget = {.decisions = 41,
-              .log_entries = 17,
-              .rows = 68,
-              .row_writes = 90,
-              .row_bytes = 12'700,
-              .log_bytes = 8'010};
+              .log_entries = 14,
+              .rows = 66,
+              .row_writes = 88,
+              .row_bytes = 12'600,
+              .log_bytes = 7'690};
   }
   std::vector<listing_id> wanted;
   for (const auto& seller : sellers) wanted.push_back(market.publish(seller, "Bicycle", 10));
@@ -168,10 +177,10 @@ TEST_CASE("a chat message stays within its budget of work") {
   check_work(market.node, post,
              {.decisions = 3,
               .log_entries = 3,
-              .rows = 10,
-              .row_writes = 10,
-              .row_bytes = 1'280,
-              .log_bytes = 1'070});
+              .rows = 8,
+              .row_writes = 9,
+              .row_bytes = 1'200,
+              .log_bytes = 1'010});
 }
 
 TEST_CASE("a published listing stays within its budget of work") {
@@ -180,7 +189,7 @@ TEST_CASE("a published listing stays within its budget of work") {
   check_work(market.node, [&] { market.publish(seller, "Bicycle", 1); },
              {.decisions = 5,
               .log_entries = 3,
-              .rows = 17,
+              .rows = 16,
               .row_writes = 24,
               .row_bytes = 3'400,
               .log_bytes = 1'720});

@@ -70,9 +70,10 @@ TEST_CASE("sleeping partitions replace a lost leader without waiting for a reque
 }
 
 /// The limit is that of docs/internals/performance.md: 400 ms, and 150 each for the missing entry
-/// and the sleep.
+/// and the sleep. It has no time for slow disks or late messages.
 TEST_CASE("a follower that slept through the last entry does not hold up the election") {
   idle_cluster idle(GENERATE(range(40u, 52u)));
+  idle.cluster().make_steady();
   const auto leader = idle.leader_of(bell);
   const machine_number sleeper = leader % 3 + 1, successor = sleeper % 3 + 1;
   idle.run_for(milliseconds{50 * GENERATE(0, 2)});  // since the last announcement

@@ -23,8 +23,7 @@ struct live_market : test_market {
                                  {"payments.declines_per_day", "10"},
                                  {"auth.write_recheck_ms", "60000"}},
                      .machines = nodes}) {
-    for (machine_number at = 1; at <= nodes; ++at)
-      cluster().at(at).log_slowdown = cluster().at(at).state_slowdown = 1;
+    cluster().make_steady();
     start_cluster();
     run_until(
         "each node leads one partition and holds three",
@@ -59,9 +58,13 @@ struct live_market : test_market {
       added[n] -= before[n] + (after_idle[n] - added[n]);
     return added;
   }
+  /// The mean of ten runs hides the controller's reads, and the heartbeats before a sleep.
   std::int64_t total_of(auto which, const std::function<void()>& action) {
-    const auto added = added_by(which, action);
-    return std::reduce(added.begin(), added.end());
+    constexpr int runs = 10;
+    const auto added = added_by(which, [&] {
+      for (int run = 0; run < runs; ++run) action();
+    });
+    return (std::reduce(added.begin(), added.end()) + runs / 2) / runs;
   }
 };
 
@@ -125,7 +128,7 @@ TEST_CASE("the requests of a purchase stay within their budget of work") {
   small_shop s{market};
   s.separate_buyer();
   std::vector<std::string> listings(3);
-  for (auto& id : listings) id = s.sell({{"quantity", 20}});
+  for (auto& id : listings) id = s.sell({{"quantity", 50}});
   auto settings = s.admin.get("/admin/market").body;
   settings["duties"] = {{"seller_kinds", {{"on", true}}}};
   s.admin.put("/admin/market", settings);
@@ -142,7 +145,7 @@ TEST_CASE("the requests of a purchase stay within their budget of work") {
   } budget{};
   std::function<void()> buy;
   SECTION("by a cart of three lines") {
-    budget = {.waits = 10, .queries = 21, .proofs = 5, .messages = 198};
+    budget = {.waits = 10, .queries = 21, .proofs = 4, .messages = 120};
     buy = [&] {
       const auto cart = post("/v1/carts");
       for (const auto& id : listings)
@@ -153,7 +156,7 @@ TEST_CASE("the requests of a purchase stay within their budget of work") {
     };
   }
   SECTION("in one request") {
-    budget = {.waits = 4, .queries = 3, .proofs = 1, .messages = 108};
+    budget = {.waits = 4, .queries = 3, .proofs = 1, .messages = 47};
     buy = [&] { post("/v1/checkouts", purchase_at_once(listings.front())); };
   }
   const auto entry = market.leader_of(*entity_id_from_text(s.buyer.id));
@@ -164,14 +167,9 @@ TEST_CASE("the requests of a purchase stay within their budget of work") {
   CHECK(market.total_of(&runtime_metrics::messages_sent, buy) <= budget.messages);
   // With slow Raft messages, the time of a request tells how often it has waited for a majority.
   market.inject(delay(message<raft_message_batch>({.times = INT_MAX}), round_trip / 2));
-  std::set<std::int64_t> counted;
-  for (int run = 0; run < 5; ++run) {  // the simulated network delays a few messages by itself
-    market.run_for(2s);
-    waits = 0;
-    buy();
-    counted.insert(waits);
-  }
-  CHECK(*counted.begin() == budget.waits);
+  waits = 0;
+  buy();
+  CHECK(waits == budget.waits);
 }
 
 TEST_CASE("a larger cluster divides the messages of its busiest node") {
