@@ -35,6 +35,8 @@ TEST_OPTIONS = {
     "auth.argon2_passes": 1,
     "cluster.partitions": 8,  # so that requests cross partitions, whatever the machine has
 }
+PORT_CLAIMS_MAX = 64
+port_claims: list[int] = []
 
 
 def binary():
@@ -42,13 +44,18 @@ def binary():
 
 
 def free_port():
-    """Returns a free port below the range that the system uses for outgoing connections."""
+    """Returns a free port below the range that the system uses for outgoing connections. The
+    node binds it only later, so an abstract socket claims it against other tests meanwhile."""
     while True:
         port = random.SystemRandom().randrange(10_000, 32_000)
-        with socket.socket() as probe:
+        with socket.socket() as probe, socket.socket(socket.AF_UNIX) as claim:
             probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             try:
+                claim.bind(f"\0resalehub-test-port-{port}")
                 probe.bind(("127.0.0.1", port))
+                port_claims.append(claim.detach())
+                if len(port_claims) > PORT_CLAIMS_MAX:
+                    os.close(port_claims.pop(0))
                 return port
             except OSError:
                 continue
