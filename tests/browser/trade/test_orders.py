@@ -156,12 +156,15 @@ def test_a_seller_finds_a_sale_and_takes_a_part_of_it_back(browse, market):
         buyer.get_by_role("checkbox", name=title).check()
     fill(buyer, {"Reason": "Moth holes"})
     buyer.get_by_label("Add photos").set_input_files(photo_file(1))
+    kept = "caches.open('draft files').then(async (files) => (await files.keys()).length)"
+    wait_until(lambda: buyer.evaluate(kept) == 1, "the draft has the photo")
     buyer.reload()
     expect(buyer.get_by_label("Reason")).to_have_value("Moth holes")
     for title in "Red hat", "Green scarf":
         buyer.get_by_role("checkbox", name=title).check()
     button(buyer, "Return items").click()
 
+    expect(button(seller, "Approve the return")).to_be_visible()
     expect_photos(seller, ".order-note img", 1)
     button(seller, "Approve the return").click()
     seller.get_by_role("checkbox", name="Green scarf").uncheck()
