@@ -5,7 +5,7 @@
 /// are synced only from time to time. After a crash, lost writes are applied again from the log.
 ///
 /// Any thread may read; reads go to the disk and block, so actors use a state_reader. Functions
-/// that write are called by the applier's thread only.
+/// that write are called by the applier's threads only (see `state_store::writers`).
 
 #include <cstdint>
 #include <functional>

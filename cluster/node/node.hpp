@@ -24,7 +24,7 @@ struct node_ports {
   clock_port* clock;
   entropy_port* entropy;
   file_keys storage_keys;
-  push_sink* pushes = nullptr;  ///< receives all pushes for clients of this node
+  push_sink* pushes = nullptr;  ///< receives the pushes of `push_network`
   /// If set, the node is not ready until they are loaded. The program keeps them current.
   const settings_source* settings = nullptr;
   index_plugin index = {};
