@@ -64,6 +64,8 @@ RESALEHUB_CODE(user_blocked, 403, false, "One of you has blocked the other",
     "You cannot contact this person until the block is removed.")
 RESALEHUB_CODE(account_suspended, 403, false, "The account is suspended",
     "Contact the operator of the marketplace.")
+RESALEHUB_CODE(work_required, 403, false, "The request needs a proof of work",
+    "Solve a challenge of GET /v1/challenge, and send the request again with the header Altcha.")
 RESALEHUB_CODE(not_found, 404, false, "This does not exist",
     "Check the address. What belongs to somebody else is also answered with this code.")
 RESALEHUB_CODE(method_not_allowed, 405, false, "This address does not support the HTTP method",
@@ -100,6 +102,8 @@ RESALEHUB_CODE(delivery_unavailable, 409, false, "The items cannot be delivered 
     "The member meta names the seller and the country. Choose another address or method.")
 RESALEHUB_CODE(coupon_unavailable, 409, false, "The coupon cannot be used",
     "The member meta names the coupon and the reason. Buy without this coupon.")
+RESALEHUB_CODE(too_much_reserved, 409, false, "Too many pieces are reserved without a payment",
+    "Pay or cancel your open checkouts, or buy fewer pieces at once. meta.limit has the limit.")
 RESALEHUB_CODE(cursor_expired, 410, false, "The cursor has expired",
     "Request the list from its first page.")
 RESALEHUB_CODE(market_restored, 410, false, "The market was restored to an earlier moment",
@@ -150,6 +154,10 @@ RESALEHUB_CODE(amount_too_small, 422, false, "The total is below the smallest am
     "Buy more at once. The member meta has the smallest amount.")
 RESALEHUB_CODE(refund_exceeds_captured, 422, false, "The refund is larger than what is left of the payment",
     "Refund less. The member meta says how much can still be refunded.")
+RESALEHUB_CODE(name_reserved, 422, false, "The name could be mistaken for the market or its staff",
+    "Choose another name.")
+RESALEHUB_CODE(email_domain_refused, 422, false, "The market accepts no throwaway mail addresses",
+    "Use another e-mail address.")
 RESALEHUB_CODE(content_blocked, 422, false, "The text is against the rules of the marketplace",
     "Change the text and send it again.")
 RESALEHUB_CODE(credit_exhausted, 409, false, "The market advances no more money to this person",

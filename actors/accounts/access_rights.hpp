@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/accounts/trust.hpp"
 #include "actors/entity/ids.hpp"
 #include "base/described.hpp"
 #include "base/time.hpp"
@@ -37,6 +38,7 @@ struct access_rights {
   std::vector<std::string> scopes = {};       ///< of an API key, such as "listings:read"
   std::optional<staff_session> support = {};  ///< set if support acts as the user with this key
   since_format<8, instant> factor_proved_at = {};  ///< when the session last proved a second factor
+  trust_level trust = trust_level::member;  ///< the default is for replies of the previous version
 
   bool is_api_key() const { return !scopes.empty(); }
   /// An administrator has every role.
@@ -46,7 +48,7 @@ struct access_rights {
     });
   }
 };
-RESALEHUB_DESCRIBE(access_rights, roles, is_suspended, scopes, support, factor_proved_at)
+RESALEHUB_DESCRIBE(access_rights, roles, is_suspended, scopes, support, factor_proved_at, trust)
 
 /// Reports that an account was suspended, banned or reinstated. Receivers use it as a command with
 /// an empty reply, and store it as an event. Deliveries are not ordered: the highest number counts.

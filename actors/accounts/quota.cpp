@@ -1,5 +1,6 @@
 #include "actors/accounts/quota.hpp"
 
+#include <algorithm>
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/typed_entity.hpp"
 
@@ -13,9 +14,12 @@ RESALEHUB_SENDERS(sent<take>{sent_by::gateway})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   const auto& rule = std::get<take>(c);
-  const auto next = ctx.now < s.window_end
-                        ? taken{.window_end = s.window_end, .used = s.used + 1}
-                        : taken{.window_end = ctx.now + rule.window_ms, .used = 1};
+  const bool is_open = ctx.now < s.window_end;
+  if (is_open && rule.subject && s.subjects && std::ranges::count(*s.subjects, *rule.subject) > 0)
+    return decision<event>{};
+  const taken next{.window_end = is_open ? s.window_end : ctx.now + rule.window_ms,
+                   .used = is_open ? s.used + 1 : 1,
+                   .subject = rule.subject};
   if (next.used <= rule.permits) return decision<event>{.events = {next}};
   problem refusal{code::rate_limited, "the limit for this kind of request is reached"};
   refusal.retry_after_ms = (next.window_end - ctx.now).count();
@@ -23,9 +27,15 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 }
 
 void apply(state& s, const event& e) {
-  s.window_end = std::get<taken>(e).window_end;
-  s.used = std::get<taken>(e).used;
+  const auto& now = std::get<taken>(e);
+  if (now.window_end != s.window_end) s.subjects.reset();
+  s.window_end = now.window_end;
+  s.used = now.used;
   ++s.version;
+  if (!now.subject) return;
+  if (!s.subjects) s.subjects.emplace();
+  if (s.subjects->size() == subjects_max) s.subjects->erase(s.subjects->begin());
+  s.subjects->push_back(*now.subject);
 }
 
 namespace {

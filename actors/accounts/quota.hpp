@@ -12,28 +12,34 @@ inline quota_id derive_id(std::string_view name, market_parts parts) {
   return {parts.trade_slot(derive_slot("quota", name)), derive_ulid("quota", name)};
 }
 
+inline constexpr std::size_t subjects_max = 500;
+
 BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct state {
   instant window_end;
   std::int64_t used = 0;
   std::uint64_t version = 0;
+  since_format<8, std::vector<std::uint64_t>> subjects = {};  ///< the latest ones of this window
 };
-RESALEHUB_DESCRIBE(state, window_end, used, version)
+RESALEHUB_DESCRIBE(state, window_end, used, version, subjects)
 
 /// Sent by the gateway to take one permit. Refused with rate_limited.
 struct take {
   std::int64_t permits;
   milliseconds window_ms;
+  /// Hash of the thing that is counted. It needs only one permit in a window.
+  since_format<8, std::uint64_t> subject = {};
 };
-RESALEHUB_DESCRIBE(take, permits, window_ms)
+RESALEHUB_DESCRIBE(take, permits, window_ms, subject)
 
 struct taken {
   instant window_end;
   std::int64_t used;
+  since_format<8, std::uint64_t> subject = {};
 };
 using event = std::variant<taken>;
-RESALEHUB_DESCRIBE(taken, window_end, used)
+RESALEHUB_DESCRIBE(taken, window_end, used, subject)
 
 RESALEHUB_PROTOCOL(quota_id, void, command_list<no_reply<take>>)
 

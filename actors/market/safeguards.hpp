@@ -25,9 +25,24 @@ struct safeguard_settings {
   bool bundle_recount = true;
   /// A role counts only in a session that was opened with a second factor.
   bool staff_second_factor = true;
+  /// Only staff may have a name that resembles the market's, or a word such as "support".
+  bool reserved_names = true;
+  /// A newcomer's links, a text to several people and repeated listings wait for staff.
+  bool spam_holds = true;
+  /// No seller fills a page of the newest listings.
+  bool mixed_pages = true;
+  /// A newcomer may write about this many listings a day. See `scale_limit`, also for the next one.
+  bounded_integer<1, 100'000> contacts_per_day = 30;
+  /// A newcomer may reserve this many pieces without paying.
+  bounded_integer<1, 100'000> unpaid_pieces = 10;
+  /// Further sign-ups and visitors' forms of the whole market need a proof of work.
+  bounded_integer<0, 1'000'000> forms_per_hour = 30;
+  /// This many declined payments in the whole market count as an attack.
+  bounded_integer<1, 1'000'000> declines_per_hour = 50;
   static constexpr bool has_defaults = true;
 };
 RESALEHUB_DESCRIBE(safeguard_settings, on, credit, postage_without_fee, coupon_budget,
-                   payout_checks, bundle_recount, staff_second_factor)
+                   payout_checks, bundle_recount, staff_second_factor, reserved_names, spam_holds,
+                   mixed_pages, contacts_per_day, unpaid_pieces, forms_per_hour, declines_per_hour)
 
 }  // namespace resalehub::market
