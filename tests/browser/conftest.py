@@ -24,6 +24,9 @@ surroundings.reset()
 
 WAIT_MS = 30_000 * TIMEOUT_FACTOR  # tests wait for conditions, and seldom that long
 expect.set_options(timeout=WAIT_MS)
+# A page lives for seconds, which is too short for optimising compilers and for saving memory.
+V8_FLAGS = ("--no-turbofan --no-maglev --no-flush-bytecode --no-memory-reducer"
+            " --single-threaded-gc --min-semi-space-size=32 --initial-old-space-size=256")
 # Logs "purchase" when a page has paid. Playwright's event for each request would cost more.
 REPORT_PURCHASES = f"""new PerformanceObserver((list) => {{
   const isPurchase = ({{name}}) => RegExp({books.PURCHASE.pattern!r}).test(name);
@@ -44,6 +47,7 @@ def chromium():
     assert program, "chromium-headless-shell is not on the PATH"
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=ROOT / "tests/browser/chromium.sh",
+                                             args=[f"--js-flags={V8_FLAGS}"],
                                              env=os.environ | {"CHROMIUM": program})
         yield browser
         browser.close()

@@ -5,6 +5,7 @@ shows to docs/images/.
 """
 
 import base64
+import functools
 import os
 import statistics
 import subprocess
@@ -15,7 +16,7 @@ import pytest
 from conftest import ROOT, open_context
 from harness.client import Client
 from harness.story import CARD, bicycle, euros
-from playwright.sync_api import expect
+from playwright.sync_api import Page, expect
 
 # The pages by name: who looks at them, and their address. The words in
 # braces are keys of `ids`.
@@ -184,6 +185,12 @@ def wait_until_loaded(page):
            ).to_have_count(0)
 
 
+@functools.cache
+def provide_axe(page: Page) -> None:
+    """Gives the tab's later pages `loadAxe()`, so that axe-core is sent and compiled only once."""
+    page.add_init_script(f"window.loadAxe = () => {{{AXE}\n}}")
+
+
 def violations(page, **options):
     """Returns what axe-core finds, a line for each rule with the elements that break it."""
     found = page.evaluate("""async (options) => (await axe.run(document, options))
@@ -212,13 +219,14 @@ def record(page, name):
 def test_page_is_accessible(kept_tab, ids, name, language):
     person, path = PAGES[name]
     page = kept_tab(person and f"{person}@demo.example", demo.PASSWORD, LANGUAGES[language])
+    provide_axe(page)
     page.goto(path.format(**ids))
     wait_until_loaded(page)
     assert page.evaluate("document.documentElement.lang") == language
     if os.environ.get("RESALEHUB_RECORD") and language == "en" and name in PICTURED:
         record(page, name)
 
-    page.evaluate(AXE)
+    page.evaluate("loadAxe()")
     assert violations(page) == ""
     page.emulate_media(color_scheme="dark")
     assert violations(page, runOnly=COLOUR_RULES) == ""
