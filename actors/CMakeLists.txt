@@ -175,6 +175,7 @@ add_library(resalehub_actors STATIC
   office/totals.cpp
   shipping/shipment.cpp
   staff/case_reasons.cpp
+  staff/common_case.cpp
   staff/content_notice.cpp
   staff/moderation_case.cpp
   staff/restriction.cpp
@@ -219,6 +220,7 @@ add_library(resalehub_actors STATIC
   trade/cart.cpp
   trade/checkout/checkout.cpp
   trade/checkout/checkout_delivery.cpp
+  trade/checkout/checkout_leases.cpp
   trade/checkout/checkout_saga.cpp
   trade/coupons/coupon.cpp
   trade/coupons/coupon_counter.cpp

@@ -4,7 +4,7 @@
 
 # These folders are one unit together with their subfolders.
 string(CONCAT whole_folders "base|storage|cluster/node|"
-  "actors/(runtime|accounts|catalog|trade)|app|tests/simulation/workloads")
+  "actors/(runtime|accounts|catalog|trade)|gateway/api/shared|app|tests/simulation/workloads")
 # These folders are too small for units of their own, and share one in each target.
 string(CONCAT small_folders "actors(/market|/ports|/promotion|/sandbox|/shipping)?|"
   "gateway(/messages|/api/(market|promotion|shared))?")

@@ -429,7 +429,8 @@ struct options {
       "limits.rooms_per_h",
       5,
       {1, no_limit},
-      "Chat rooms that one user may open in an hour. Further ones are refused with 429."};
+      "Chat rooms that one user may open in an hour. Further ones are refused with 429. The "
+      "safeguards replace it with a daily limit."};
   option<std::int64_t> limits_callers_tracked{
       all,
       "limits.callers_tracked",

@@ -8,11 +8,13 @@ an interrupted one ended. The last request creates the account of a visitor: if 
 is full and nothing is sent. A new data directory also gets a past (demo_history.py).
 """
 
+import base64
 import collections
 import concurrent.futures
 import csv
 import hashlib
 import io
+import itertools
 import json
 import pathlib
 import re
@@ -142,6 +144,18 @@ def wait_for(find: Callable[[], Any], what: str) -> Any:
     return found
 
 
+def solve_challenge(challenge: dict) -> str:
+    """Returns the value of the header Altcha (docs/api/proof-of-work.md)."""
+    task = challenge["parameters"]
+    nonce, salt = bytes.fromhex(task["nonce"]), bytes.fromhex(task["salt"])
+    keys = (hashlib.pbkdf2_hmac("sha256", nonce + n.to_bytes(4, "big"), salt, task["cost"]).hex()
+            for n in itertools.count())
+    solution = next({"counter": n, "derivedKey": key} for n, key in enumerate(keys)
+                    if key.startswith(task["keyPrefix"]))
+    payload = json.dumps({"challenge": challenge, "solution": solution})
+    return base64.b64encode(payload.encode()).decode()
+
+
 class Shop:
     def __init__(self, address):
         self.address = address
@@ -162,6 +176,10 @@ class Shop:
                                                 key=key and quote(f"demo: {key}"), **more)
             if response.status == 401 and person in self.refresh_tokens:
                 token = self.refresh(person)
+            elif (response.status == 403 and "headers" not in more
+                  and response.expect(403)["code"] == "work_required"):
+                challenge = self.send(None, "GET", "/v1/challenge")
+                more["headers"] = {"Altcha": solve_challenge(challenge)}
             elif response.status == 429:
                 time.sleep(int(response.headers["Retry-After"]))
             else:

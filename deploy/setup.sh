@@ -28,7 +28,7 @@ DEBIAN_PACKAGES="
   ca-certificates g++ cmake ninja-build ccache mold
   libcaf-dev librocksdb-dev liblz4-dev $BOOST_PACKAGE nlohmann-json3-dev
   libspdlog-dev prometheus-cpp-dev libsodium-dev libcli11-dev libtomlplusplus-dev
-  libstemmer-dev libicu-dev libwebp-dev libarchive-dev libzxcvbn-dev libcrypt-dev
+  libstemmer-dev libicu-dev libwebp-dev libarchive-dev libzxcvbn-dev libcrypt-dev libpsl-dev
   libcurl4-openssl-dev libssl-dev libutf8proc-dev libgoogle-perftools-dev catch2 protobuf-compiler
   zlib1g-dev python3-pil python3-yaml
   python3 python3-pytest python3-jsonschema python3-websockets python3-aiosmtpd python3-cryptography

@@ -115,10 +115,12 @@ add_library(resalehub_gateway STATIC
   api/accounts/openid_connect.cpp
   api/accounts/passkeys.cpp
   api/accounts/privacy.cpp
+  api/accounts/proof_of_work.cpp
   api/accounts/second_factor.cpp
   api/accounts/sessions.cpp
   api/accounts/sign_in.cpp
   api/accounts/sign_up.cpp
+  api/accounts/throwaway_domains.cpp
   api/accounts/users.cpp
   api/accounts/module.cpp
   api/catalog/imports/adopted_pictures.cpp
@@ -143,6 +145,7 @@ add_library(resalehub_gateway STATIC
   api/catalog/imports/workbook.cpp
   api/catalog/listing_quotes.cpp
   api/catalog/listing_search.cpp
+  api/catalog/listing_spam.cpp
   api/catalog/listings.cpp
   api/catalog/market_pictures.cpp
   api/catalog/media.cpp
@@ -155,11 +158,13 @@ add_library(resalehub_gateway STATIC
   api/catalog/saved_searches.cpp
   api/catalog/search.cpp
   api/catalog/sponsored_hits.cpp
+  api/catalog/mixed_search.cpp
   api/catalog/widening_search.cpp
   api/catalog/vacations.cpp
   api/catalog/wishlists.cpp
   api/catalog/module.cpp
   api/community/blocks.cpp
+  api/community/chat_messages.cpp
   api/community/deal_thread.cpp
   api/community/mail_status.cpp
   api/community/message_search.cpp
@@ -182,6 +187,7 @@ add_library(resalehub_gateway STATIC
   api/market/import/checkout_record.cpp
   api/market/import/order_record.cpp
   api/market/import/review_record.cpp
+  api/market/import/throwaway_list.cpp
   api/market/import/batches.cpp
   api/market/import/cart_record.cpp
   api/market/import/listing_record.cpp
@@ -198,6 +204,7 @@ add_library(resalehub_gateway STATIC
   api/market/module.cpp
   api/money/books.cpp
   api/money/books_watch.cpp
+  api/money/declines.cpp
   api/money/payments.cpp
   api/money/payouts.cpp
   api/money/provider_books.cpp
@@ -232,6 +239,11 @@ add_library(resalehub_gateway STATIC
   api/search_aids/towns.cpp
   api/shared/change_report.cpp
   api/shared/csv_writer.cpp
+  api/shared/danger_signs.cpp
+  api/shared/danger_signs/addresses.cpp
+  api/shared/danger_signs/numbers.cpp
+  api/shared/danger_signs/phrases.cpp
+  api/shared/danger_signs/plain_text.cpp
   api/shared/download.cpp
   messages/message_catalog.cpp
   messages/message_checks.cpp
@@ -241,8 +253,10 @@ add_library(resalehub_gateway STATIC
   messages/message_texts.cpp
   messages/message_values.cpp
   api/shared/picture_files.cpp
+  api/shared/reserved_names.cpp
   api/shared/screening.cpp
   api/shared/secret_link.cpp
+  api/shared/strangers.cpp
   messages/sms_text.cpp
   api/shipping/carrier_calls.cpp
   api/shipping/carriers.cpp
@@ -301,7 +315,8 @@ add_library(resalehub_gateway STATIC
 set_target_properties(resalehub_gateway PROPERTIES IS_COLD ON)
 target_link_libraries(resalehub_gateway
   PUBLIC resalehub_routing
-  PRIVATE resalehub_live resalehub_web_files resalehub_rust archive icui18n icuuc webp zxcvbn z)
+  PRIVATE resalehub_live resalehub_web_files resalehub_rust archive icui18n icuuc psl
+    webp zxcvbn z)
 
 # The WebSocket connections. They run for every pushed message, so they are fully optimised.
 add_library(resalehub_live STATIC

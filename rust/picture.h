@@ -44,6 +44,7 @@ struct resalehub_picture_job {
 struct resalehub_picture_facts {
   uint64_t perceptual_hash;
   bool is_transparent;
+  bool has_qr_code;
 };
 
 /// Decodes a picture, turns it upright, converts it to sRGB and scales it. No metadata is kept. The

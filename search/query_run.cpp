@@ -39,8 +39,9 @@ class listing_index::query_run {
       is_wanted_category_.push_back(matcher_.accepts_category(one.id));
     for (const auto& one : query_.readings)
       if (one.words.size() == 1) find_in_settings(one);
-    if (const auto id = row_key::id_at_end<listing_id>(wanted.after))
-      after_ = {*row_key::leading_number(wanted.after), *id};
+    if (wanted.after_by_seller)
+      for (const auto& [seller, key] : *wanted.after_by_seller)
+        after_by_seller_.emplace_back(seller, position_of(key));
   }
 
   results find_hits(const document_reader& read) {
@@ -88,6 +89,18 @@ class listing_index::query_run {
   static constexpr std::ptrdiff_t prefetch_distance = 32;
   using position = std::pair<std::uint64_t, listing_id>;  ///< rank and id
   using counts_by_condition = std::array<std::uint32_t, enum_names<listing::condition>.size()>;
+
+  static std::optional<position> position_of(std::string_view key) {
+    const auto id = row_key::id_at_end<listing_id>(key);
+    if (!id) return std::nullopt;
+    return position{*row_key::leading_number(key), *id};
+  }
+
+  bool is_before_page(const position& at, const user_id& seller) const {
+    for (const auto& [named, after] : after_by_seller_)
+      if (named == seller) return !after || at <= *after;
+    return after_ && at <= *after_;
+  }
 
   /// Adds the entries that have the word in a field or in the name of their category.
   void find_in_settings(const reading& one) {
@@ -337,7 +350,7 @@ class listing_index::query_run {
     const auto rank = matcher_.rank(listing, score);
     if (rank > page_rank_max_) return;
     const position at{rank, listing.id};
-    if ((after_ && at <= *after_) || (is_page_full() && at > best_.top())) return;
+    if (is_before_page(at, listing.seller) || (is_page_full() && at > best_.top())) return;
     if (is_page_full()) best_.pop();
     best_.push(at);
     if (!is_page_full()) return;
@@ -381,6 +394,8 @@ class listing_index::query_run {
   hit make_hit(const position& at, const document_reader& read) const {
     const auto& [rank, id] = at;
     hit made{.key = row_key::ascending(rank) + row_key::of_id(id), .id = id};
+    if (wanted_.after_by_seller)
+      made.seller = index_.attributes_[index_.numbers_.at({partition_of_hit(id), id})].seller;
     if (!wanted_.with_json) return made;
     // The stored listing may be newer than its entry.
     auto listing = read(partition_of_hit(id), id);
@@ -419,7 +434,8 @@ class listing_index::query_run {
   std::vector<std::uint8_t> is_wanted_category_;
   /// For a category that defines a field: which of the index's categories inherit the field.
   std::map<std::string_view, std::vector<bool>> categories_within_;
-  std::optional<position> after_;
+  const std::optional<position> after_ = position_of(wanted_.after);
+  std::vector<std::pair<user_id, std::optional<position>>> after_by_seller_;
   boost::container::static_vector<candidate, 16> batch_;
   std::priority_queue<position> best_;        ///< the worst one is on top
   std::uint64_t page_rank_max_ = UINT64_MAX;  ///< the rank of that one, once the page is full

@@ -31,7 +31,7 @@ FOLDERS = [
 ]
 # Their subfolders have no order among themselves.
 ONE_COMPONENT = (r"(base|storage|actors/(?:runtime|accounts|catalog|trade)|cluster/node"
-                 r"|gateway/providers|app)/")
+                 r"|gateway/api/shared|gateway/providers|app)/")
 OUTSIDE = r"tests/|bench/|examples/"  # may include anything
 SENDERS = r"actors/(?!entity/|runtime/).*\.cpp"  # may include the protocol of any entity
 RULES_OF_ENTITIES = r"actors/(?!runtime/)|cluster/placement/"

@@ -50,14 +50,19 @@ struct access_rights {
 };
 RESALEHUB_DESCRIBE(access_rights, roles, is_suspended, scopes, support, factor_proved_at, trust)
 
+/// How a chat room treats a member who is restricted for fraud. `hide` also warns the other member.
+BOOST_DEFINE_ENUM_CLASS(fraud_measure, warn, hide)
+
 /// Reports that an account was suspended, banned or reinstated. Receivers use it as a command with
 /// an empty reply, and store it as an event. Deliveries are not ordered: the highest number counts.
 struct standing_notice {
   user_id user = {};
   std::uint64_t number = 0;
   bool is_restricted = false;
+  since_format<8, fraud_measure> fraud = {};
+  since_format<8, bool> announces_fraud = {};  ///< set for one room with each partner
 };
-RESALEHUB_DESCRIBE(standing_notice, user, number, is_restricted)
+RESALEHUB_DESCRIBE(standing_notice, user, number, is_restricted, fraud, announces_fraud)
 
 inline problem account_suspended_problem() {
   return {code::account_suspended, "this account is suspended or banned"};

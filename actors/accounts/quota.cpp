@@ -1,8 +1,13 @@
 #include "actors/accounts/quota.hpp"
 
 #include <algorithm>
+#include <span>
+
+#include "actors/accounts/user/user.hpp"
+#include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/trade/checkout/checkout.hpp"
 
 namespace resalehub::quota {
 
@@ -10,10 +15,28 @@ constexpr auto table = make_state_machine<phase>({
     {phase::active, action<take>, role::anyone, phase::active},
 });
 
-RESALEHUB_SENDERS(sent<take>{sent_by::gateway})
+std::uint32_t hash_of_goods(const entity_id& id) {
+  std::uint32_t hash = 0;
+  for (const auto byte : derive_ulid("goods", to_text(id))) hash = (hash << 8) | byte;
+  return hash;
+}
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  const auto& rule = std::get<take>(c);
+problem too_much_reserved_problem(std::int64_t limit) {
+  return problem{code::too_much_reserved, "this would reserve too many pieces without a payment"}
+      .with("limit", limit);
+}
+
+problem too_many_declines_problem(std::int64_t per_day) {
+  return problem{code::limit_exceeded, "Too many payments were declined. Try again tomorrow."}
+      .with("reason", "too_many_declines")
+      .with("max", per_day);
+}
+
+namespace {
+
+// -- decide: permits ------------------------------------------------------------------------------
+
+result<decision<event>> handle(const state& s, const take& rule, const context& ctx) {
   const bool is_open = ctx.now < s.window_end;
   if (is_open && rule.subject && s.subjects && std::ranges::count(*s.subjects, *rule.subject) > 0)
     return decision<event>{};
@@ -26,28 +49,181 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   return refusal;
 }
 
-void apply(state& s, const event& e) {
-  const auto& now = std::get<taken>(e);
+// -- decide: leases -------------------------------------------------------------------------------
+
+constexpr milliseconds strike_window = std::chrono::hours{6};
+constexpr milliseconds pause_per_strike = std::chrono::minutes{15};
+
+std::span<const leased> leases_of(const state& s) {
+  return s.leases ? std::span{*s.leases} : std::span<const leased>{};
+}
+
+purchase_counts counts_of(const state& s) { return s.counts.value_or(purchase_counts{}); }
+
+const leased* find_lease(const state& s, const entity_id& holder) {
+  const auto all = leases_of(s);
+  const auto found = std::ranges::find(all, checkout_id{holder}, &leased::by);
+  return found == all.end() ? nullptr : &*found;
+}
+
+std::optional<problem> check_pause(const purchase_counts& counts, std::int64_t strikes_max,
+                                   instant now) {
+  const auto excess = counts.strikes.at(now) - strikes_max + 1;
+  const auto end =
+      std::min(counts.strikes.until, counts.last_strike_at + excess * pause_per_strike);
+  if (excess <= 0 || now >= end) return std::nullopt;
+  problem refusal{code::rate_limited, "too many checkouts were left without a payment"};
+  refusal.retry_after_ms = (end - now).count();
+  return std::move(refusal).with("reason", "abandoned_checkouts");
+}
+
+/// The use of a quota, with the lease that the caller asks for.
+struct lease_totals {
+  std::int64_t pieces;
+  std::int64_t declines;  ///< with the payments of other checkouts that may still be declined
+  std::size_t others = 0;
+  std::optional<checkout_id> rival = {};
+};
+
+lease_totals sum_leases(const state& s, const take_lease& c, const context& ctx) {
+  lease_totals sum{.pieces = c.terms.pieces,
+                   .declines = c.terms.declines + counts_of(s).declines.at(ctx.now)};
+  for (const auto& [by, terms, may_pay] : leases_of(s)) {
+    if (by == ctx.caller || terms.until <= ctx.now) continue;
+    ++sum.others;
+    sum.declines += terms.declines + (may_pay ? 1 : 0);
+    if (std::ranges::count(c.replaced, by) > 0) continue;
+    sum.pieces += terms.pieces;
+    if (!sum.rival && std::ranges::find_first_of(terms.goods, c.terms.goods) != terms.goods.end())
+      sum.rival = by;
+  }
+  return sum;
+}
+
+lease_answer answer_lease(const state& s, const take_lease& c, const context& ctx) {
+  if (s.standing && s.standing->is_restricted) return {.refusal = account_suspended_problem()};
+  const auto sum = sum_leases(s, c, ctx);
+  if (c.is_paying && c.declines_max > 0 && sum.declines >= c.declines_max)
+    return {.refusal = too_many_declines_problem(c.declines_max)};
+  // A checkout that only reserves must not take the last payment away from one that pays.
+  const bool can_spare_payment = c.declines_max == 0 || (sum.declines == 0 && c.declines_max > 1);
+  lease_answer granted{.pieces = sum.pieces, .may_pay = c.is_paying || can_spare_payment};
+  if (find_lease(s, ctx.caller) != nullptr) return granted;
+  const bool takes_stock = c.terms.pieces > 0;
+  if (auto pause = check_pause(counts_of(s), c.strikes_max, ctx.now); pause && takes_stock)
+    return {.refusal = std::move(pause)};
+  if (sum.others < leases_max && (!takes_stock || sum.pieces <= c.pieces_max)) return granted;
+  return {.refusal = too_much_reserved_problem(c.pieces_max),
+          .rival = c.terms.pieces <= c.pieces_max ? sum.rival : std::nullopt};
+}
+
+result<decision<event>> handle(const state& s, const take_lease& c, const context& ctx) {
+  const auto verdict = answer_lease(s, c, ctx);
+  decision<event> d{.reply = {.content = reply_value{verdict}}};
+  const auto* own = find_lease(s, ctx.caller);
+  if (verdict.refusal || (own != nullptr && own->terms.number > c.terms.number)) return d;
+  for (const auto& one : leases_of(s))
+    if (one.terms.until <= ctx.now) d.events.emplace_back(lease_ended{one.by});
+  d.events.emplace_back(
+      leased{.by = checkout_id{ctx.caller}, .terms = c.terms, .may_pay = verdict.may_pay});
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const end_lease& c, const context& ctx) {
+  const auto* own = find_lease(s, ctx.caller);
+  if (own == nullptr || own->terms.number > c.number) return decision<event>{};
+  decision<event> d{.events = {lease_ended{own->by}}};
+  auto counts = counts_of(s);
+  if (c.clears_strikes) counts.strikes = {};
+  if (c.strikes > 0) {
+    counts.strikes = counts.strikes.plus(c.strikes, ctx.now, strike_window);
+    counts.last_strike_at = ctx.now;
+  }
+  if (c.declines > 0)
+    counts.declines = counts.declines.plus(c.declines, ctx.now, std::chrono::days{1});
+  if (counts != counts_of(s)) d.events.emplace_back(counted{counts});
+  return d;
+}
+
+/// A checkout with a lease can be paid without a further check, so a restriction cancels it.
+result<decision<event>> handle(const state& s, const standing_notice& c, const context& ctx) {
+  if (ctx.caller != c.user || ctx.self != of_buyer(c.user)) return entity_not_found();
+  if (s.standing && c.number <= s.standing->number) return decision<event>{};
+  decision<event> d{.events = {c}};
+  if (!c.is_restricted) return d;
+  for (const auto& one : leases_of(s))
+    d.effects.emplace_back(
+        send_to(one.by, checkout::give_way{.buyer = c.user, .reserving_since = one.terms.until}));
+  return d;
+}
+
+// -- decide: declines of a network address or the market ------------------------------------------
+
+result<decision<event>> handle(const state& s, const count_decline& c, const context& ctx) {
+  auto counts = counts_of(s);
+  counts.declines = counts.declines.plus(1, ctx.now, std::chrono::hours{1});
+  decision<event> d{.events = {counted{counts}}};
+  if (counts.declines.count == c.alert_at)
+    d.effects.emplace_back(user::find_staff(user::alert_topic::many_declines));
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const receive_answer& staff, const context& ctx) {
+  decision<event> d;
+  user::alert_staff(staff,
+                    {.topic = user::alert_topic::many_declines,
+                     .subject = ctx.self,
+                     .deadline = counts_of(s).declines.until},
+                    d.effects);
+  return d;
+}
+
+// -- apply ----------------------------------------------------------------------------------------
+
+void apply_event(state& s, const taken& now) {
   if (now.window_end != s.window_end) s.subjects.reset();
   s.window_end = now.window_end;
   s.used = now.used;
-  ++s.version;
   if (!now.subject) return;
   if (!s.subjects) s.subjects.emplace();
   if (s.subjects->size() == subjects_max) s.subjects->erase(s.subjects->begin());
   s.subjects->push_back(*now.subject);
 }
+void apply_event(state& s, const lease_ended& e) {
+  if (s.leases) std::erase_if(*s.leases, [&](const leased& one) { return one.by == e.by; });
+}
+void apply_event(state& s, const leased& e) {
+  apply_event(s, lease_ended{e.by});
+  if (!s.leases) s.leases.emplace();
+  s.leases->push_back(e);
+}
+void apply_event(state& s, const counted& e) { s.counts = e.counts; }
+void apply_event(state& s, const standing_notice& e) { s.standing = e; }
 
-namespace {
-
+/// The standing can go, too: it matters only until the gateways have checked the sessions again.
 std::optional<disposable_entity> as_disposable_quota(std::string_view bytes, instant) {
-  return disposable_entity{.not_before = unpack_trusted<state>(bytes).window_end};
+  const auto s = unpack_trusted<state>(bytes);
+  auto end = std::max({s.window_end, counts_of(s).strikes.until, counts_of(s).declines.until});
+  for (const auto& one : leases_of(s)) end = std::max(end, one.terms.until);
+  return disposable_entity{.not_before = end};
 }
 
 }  // namespace
 
+RESALEHUB_SENDERS(sent<take>{sent_by::gateway},
+                  sent<take_lease, end_lease, count_decline>{sent_by::entity<checkout_id>},
+                  sent<standing_notice>{sent_by::person}, sent<receive_answer>{sent_by::self})
+
+RESALEHUB_DECIDE_BY_HANDLE()
+RESALEHUB_APPLY_BY_EVENT()
+
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
+  if (!ctx.is_from(sent_by::gateway)) return entity_not_found();
+  return reply_value{counts_of(s).declines};
+}
+
 static const retention_rule retention{.time = &retention_times::sign_ins,
-                                      .events = event_names<taken>(),
+                                      .events = event_names<taken, leased, lease_ended, counted>(),
                                       .as_disposable = as_disposable_quota};
 RESALEHUB_ENTITY_KIND("quota", .transitions = table.describe(),
                       .personal_data = personal_data_use::none, .retention = &retention)

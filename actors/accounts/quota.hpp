@@ -3,6 +3,7 @@
 /// Each permit costs a log entry, so it suits rare and expensive actions such as sending an SMS.
 /// A window starts with its first permit. A refusal stores nothing.
 
+#include "actors/accounts/quota_purchases.hpp"
 #include "actors/entity/entity.hpp"
 
 namespace resalehub::quota {
@@ -11,6 +12,14 @@ using quota_id = id<kind_prefix{"quo"}.packed>;
 inline quota_id derive_id(std::string_view name, market_parts parts) {
   return {parts.trade_slot(derive_slot("quota", name)), derive_ulid("quota", name)};
 }
+
+/// A buyer's quota is stored with the buyer's checkouts, so asking it needs no other node.
+inline quota_id of_buyer(const user_id& buyer) { return {buyer.slot, buyer.unique}; }
+/// `network` is the keyed hash of a network address.
+inline quota_id of_network(std::uint64_t network, market_parts parts) {
+  return derive_id("purchases/" + std::to_string(network), parts);
+}
+inline quota_id of_market(market_parts parts) { return derive_id("purchases", parts); }
 
 inline constexpr std::size_t subjects_max = 500;
 
@@ -21,8 +30,11 @@ struct state {
   std::int64_t used = 0;
   std::uint64_t version = 0;
   since_format<8, std::vector<std::uint64_t>> subjects = {};  ///< the latest ones of this window
+  since_format<8, std::vector<leased>> leases = {};
+  since_format<8, purchase_counts> counts = {};
+  since_format<8, standing_notice> standing = {};  ///< of the buyer
 };
-RESALEHUB_DESCRIBE(state, window_end, used, version, subjects)
+RESALEHUB_DESCRIBE(state, window_end, used, version, subjects, leases, counts, standing)
 
 /// Sent by the gateway to take one permit. Refused with rate_limited.
 struct take {
@@ -38,9 +50,13 @@ struct taken {
   std::int64_t used;
   since_format<8, std::uint64_t> subject = {};
 };
-using event = std::variant<taken>;
+using event = std::variant<taken, leased, lease_ended, counted, standing_notice>;
 RESALEHUB_DESCRIBE(taken, window_end, used, subject)
 
-RESALEHUB_PROTOCOL(quota_id, void, command_list<no_reply<take>>)
+RESALEHUB_PROTOCOL(
+    quota_id, void,
+    command_list<internal_reply<lease_answer, take_lease>,
+                 no_reply<take, end_lease, count_decline, standing_notice, receive_answer>>,
+    query_list<internal_reply<expiring_count, read_declines>>)
 
 }  // namespace resalehub::quota

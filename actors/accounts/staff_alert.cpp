@@ -61,7 +61,8 @@ void alert_staff(const receive_answer& page, const alert& news, std::vector<effe
 result<decision<event>> handle(const state& s, const alert& c, const context& ctx) {
   if (ctx.is_from(sent_by::person) && ctx.caller != c.subject) return entity_not_found();
   decision<event> d{.reply = empty_reply()};
-  const auto needed = c.detail ? staff_role::administrator : staff_role::support;
+  const auto needed = c.detail || c.topic == alert_topic::many_declines ? staff_role::administrator
+                                                                        : staff_role::support;
   if (access_rights{.roles = s.access.privileges.roles}.has_role(needed))
     d.events.emplace_back(alerted{c});
   return d;
@@ -90,6 +91,10 @@ void add_alert_events(const state& s, const event& e, feed_writer& feed) {
   if (news.detail) {
     feed.add(event_of_change(news.topic),
              {.person_id = user_id{news.subject}, .title = *news.detail}, {s.id});
+    return;
+  }
+  if (news.topic == alert_topic::many_declines) {
+    feed.add(decline_alert_events["staff.many_declines"], {.ends_at = news.deadline}, {s.id});
     return;
   }
   if (news.topic == alert_topic::approval_requested) {

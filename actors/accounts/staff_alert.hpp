@@ -12,13 +12,13 @@ namespace resalehub::user {
 
 BOOST_DEFINE_ENUM_CLASS(alert_topic, dispute_escalated, dispute_answered, approval_requested,
                         settings_changed, legal_page_published, coupon_changed, data_exported,
-                        second_factor_reset)
+                        second_factor_reset, many_declines)
 
 /// A command with an empty reply. An account ignores it unless it has the role `support`, or for a
-/// change the role `administrator`.
+/// change and for `many_declines` the role `administrator`.
 struct alert {
   alert_topic topic;
-  entity_id subject;  ///< the dispute, the approval, or the account that reports a change
+  entity_id subject;  ///< the dispute, the approval, the quota, or the author of a change
   instant deadline;
   std::optional<money> amount = {};          ///< in dispute
   since_format<8, std::string> detail = {};  ///< set exactly for a change

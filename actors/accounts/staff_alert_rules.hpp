@@ -19,6 +19,10 @@ struct change_alert_data {
   user_id person_id;
   std::string title;
 };
+struct decline_alert_data {
+  instant ends_at;  ///< of the hour in which the declines are counted
+};
+RESALEHUB_DESCRIBE(decline_alert_data, ends_at)
 RESALEHUB_DESCRIBE(change_alert_data, person_id, title)
 RESALEHUB_DESCRIBE(dispute_alert_data, dispute_id, amount, deadline_at)
 RESALEHUB_DESCRIBE(approval_alert_data, approval_id, deadline_at)
@@ -29,6 +33,9 @@ inline constexpr auto dispute_alert_events = make_event_types<dispute_alert_data
 });
 inline constexpr auto approval_alert_events = make_event_types<approval_alert_data>({
     {"staff.approval_requested", "For support: the request of a colleague waits for approval."},
+});
+inline constexpr auto decline_alert_events = make_event_types<decline_alert_data>({
+    {"staff.many_declines", "For administrators: unusually many payments were declined."},
 });
 inline constexpr auto change_alert_events = make_event_types<change_alert_data>(
     {

@@ -58,6 +58,7 @@ struct manifest {
   personal<std::uint64_t> perceptual_hash;
   /// One for each JPEG file. Pictures that were stored before data format 7 have none.
   std::optional<std::vector<file>> webp_copies = {};
+  since_format<8, bool> has_qr_code = {};  ///< true or empty
   static constexpr std::string_view packed_only_if_set[] = {"webp_copies"};
 
   std::size_t file_count() const { return files.size() + (webp_copies ? webp_copies->size() : 0); }
@@ -67,7 +68,7 @@ struct manifest {
   std::uint64_t first_chunk_of(std::size_t file_number) const;
 };
 RESALEHUB_DESCRIBE_GROUP(file, width, height, bytes, sha256)
-RESALEHUB_DESCRIBE(manifest, content_type, files, perceptual_hash, webp_copies)
+RESALEHUB_DESCRIBE(manifest, content_type, files, perceptual_hash, webp_copies, has_qr_code)
 
 /// Returns the index of a picture's chunks. The key of a row is `row_key::ascending(number)`.
 std::string chunks_index(const picture_id& id);

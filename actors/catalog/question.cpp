@@ -55,7 +55,9 @@ result<decision<event>> handle(const state& s, const submit& c, const context& c
   TRY_VOID(table.next(s.phase, c, role::anyone));
   decision<event> d{.reply = {.created = true}};
   const auto standing = moderation::submit(question_content(c.details), c.screening, {}, d.effects);
-  submitted e{.details = c.details, .revision = standing.revision};
+  submitted e{.details = c.details,
+              .revision = standing.revision,
+              .warnings = c.screening.warnings};
   e.details.created_at = ctx.now;
   d.events = {std::move(e)};
   if (standing.is_public()) d.events.push_back(approved{});
@@ -84,7 +86,7 @@ result<decision<event>> handle(const state& s, const answer_& c, const context& 
   decision<event> d;
   const auto& text = c.body.text.value;
   const auto standing = moderation::submit(answer_content(s, text), c.screening, {}, d.effects);
-  d.events = {answered{.text = text, .standing = standing}};
+  d.events = {answered{.text = text, .standing = standing, .warnings = c.screening.warnings}};
   return d;
 }
 
@@ -101,6 +103,7 @@ namespace {
 
 void apply_event(state& s, const submitted& e) {
   s.details = e.details;
+  s.warnings = e.warnings;
   s.standing = {.status = moderation::content_status::pending, .revision = e.revision};
   s.phase = phase::pending;
 }
@@ -119,6 +122,7 @@ void apply_event(state& s, const restored&) {
 void apply_event(state& s, const answer_moderated& e) { s.answer_standing = e.standing; }
 void apply_event(state& s, const answered& e) {
   s.answer = e.text;
+  s.answer_warnings = e.warnings;
   s.answer_standing = e.standing;
   s.phase = phase::answered;
 }
@@ -139,6 +143,8 @@ view view_of(const state& s, const entity_id& viewer) {
          .allowed_actions = table.allowed_actions(s.phase, sells ? role::seller : role::anyone)};
   if (s.answer && (sells || s.answer_standing.is_public())) v.answer = s.answer->unmarked();
   else if (s.phase == phase::answered) v.status = phase::approved;
+  if (s.warnings) v.warnings = *s.warnings;
+  if (v.answer && s.answer_warnings) v.answer_warnings = *s.answer_warnings;
   return v;
 }
 

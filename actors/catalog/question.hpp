@@ -49,8 +49,11 @@ struct state {
   moderation::standing standing;
   moderation::standing answer_standing;
   std::uint64_t version = 0;
+  moderation::warning_list warnings = {};
+  moderation::warning_list answer_warnings = {};
 };
-RESALEHUB_DESCRIBE(state, details, phase, answer, standing, answer_standing, version)
+RESALEHUB_DESCRIBE(state, details, phase, answer, standing, answer_standing, version, warnings,
+                   answer_warnings)
 
 // -- commands: the reply is the view --------------------------------------------------------------
 
@@ -72,6 +75,7 @@ RESALEHUB_DESCRIBE(answer_, body, screening)
 struct submitted {
   question::details details;
   std::uint32_t revision = 0;
+  moderation::warning_list warnings = {};
 };
 struct approved {};
 struct rejected {};
@@ -79,13 +83,14 @@ struct restored {};  ///< An answered question is public again.
 struct answered {
   personal<std::string> text;
   moderation::standing standing = {};
+  moderation::warning_list warnings = {};
 };
 struct answer_moderated {
   moderation::standing standing;
 };
 using event = std::variant<submitted, approved, rejected, answered, restored, answer_moderated>;
-RESALEHUB_DESCRIBE(submitted, details, revision)
-RESALEHUB_DESCRIBE(answered, text, standing)
+RESALEHUB_DESCRIBE(submitted, details, revision, warnings)
+RESALEHUB_DESCRIBE(answered, text, standing, warnings)
 RESALEHUB_DESCRIBE(answer_moderated, standing)
 
 // -- public events --------------------------------------------------------------------------------
@@ -108,8 +113,11 @@ struct view {
   moderation::content_status answer_status;  ///< always `approved`, except for the seller
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
+  std::vector<moderation::danger_sign> warnings = {};
+  std::vector<moderation::danger_sign> answer_warnings = {};
 };
-RESALEHUB_DESCRIBE(view, details, status, answer, answer_status, version, allowed_actions)
+RESALEHUB_DESCRIBE(view, details, status, answer, answer_status, version, allowed_actions, warnings,
+                   answer_warnings)
 
 RESALEHUB_PROTOCOL(question_id, view,
                    command_list<client_reply<view, submit, answer_>, no_reply<moderation::verdict>>,

@@ -90,6 +90,9 @@ BOOST_DEFINE_ENUM_CLASS(sort_order, relevance, last_published, last_created, che
                         nearest)
 BOOST_DESCRIBE_ENUM(word_mode, exact, approximate, optional, complete, partial)
 
+/// For some sellers, a key that takes the place of `request::after`. Empty: leave the seller out.
+using seller_positions = std::map<user_id, std::string>;
+
 struct request {
   search::criteria criteria = {};
   std::optional<instant> published_after = {};  ///< exclusive
@@ -107,12 +110,13 @@ struct request {
   std::vector<std::string> counted_fields = {};  ///< the ids for `facets.fields`
   /// One for each word of the query, from `weights_of`. Without them, all words weigh the same.
   std::vector<std::uint8_t> word_weights = {};
-  bool except_adopted = false;  ///< see `document::is_adopted`
+  bool except_adopted = false;                             ///< see `document::is_adopted`
+  since_format<8, seller_positions> after_by_seller = {};  ///< if set, each hit has its `seller`
   static constexpr std::string_view packed_only_if_set[] = {"except_adopted"};
 };
 RESALEHUB_DESCRIBE(request, criteria, published_after, published_until, except_seller, words, sort,
                    after, limit, with_counts, with_json, min_commits, auction_seed, reads_views,
-                   counted_fields, word_weights, except_adopted)
+                   counted_fields, word_weights, except_adopted, after_by_seller)
 
 // -- results --------------------------------------------------------------------------------------
 
@@ -146,6 +150,7 @@ struct hit {
   listing_id id;
   /// Empty without `with_json`, and if the listing has just ceased to match.
   std::optional<hit_view> view = {};
+  since_format<8, user_id> seller = {};
 };
 
 struct matching_bid {
@@ -180,7 +185,7 @@ struct results {
   std::vector<std::uint64_t> word_counts = {};
   std::uint64_t listing_count = 0;
 };
-RESALEHUB_DESCRIBE(hit, key, id, view)
+RESALEHUB_DESCRIBE(hit, key, id, view, seller)
 RESALEHUB_DESCRIBE(facet_counts, category, condition, fields)
 RESALEHUB_DESCRIBE(results, hits, has_more, total, facets, completions, index_seq, bids,
                    field_numbers, word_counts, listing_count)

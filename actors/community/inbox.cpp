@@ -91,7 +91,7 @@ constexpr std::string_view staff_warnings[] = {
 /// at once, whatever the person has chosen.
 bool is_prescribed(const notice& one) {
   return is_about_restriction(one) || one.name == "order.withdrawal_confirmed" ||
-         std::ranges::count(staff_warnings, one.name) > 0;
+         one.name == "room.fraud_warning" || std::ranges::count(staff_warnings, one.name) > 0;
 }
 
 std::string_view topic_of(const notice& one) {

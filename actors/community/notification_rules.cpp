@@ -99,7 +99,8 @@ constexpr std::string_view types_with_later_parts[] = {"order.cancelled", "order
 void choose_wording(messaging::notice_values& shown, std::string_view type,
                     const event_subject& subject) {
   using messaging::notice_fields;
-  if (std::ranges::count(types_with_later_parts, type) > 0)
+  if (std::ranges::count(types_with_later_parts, type) > 0 ||
+      origin_of_notice(type) != notice_origin::program)
     shown.set(&notice_fields::has_later_parts, true);
   if (subject.is_pickup) shown.set(&notice_fields::variant, std::string{"pickup"});
   // The deadline ends a return without any proof that it has arrived.
@@ -132,6 +133,27 @@ const notification_rule* find_notification_rule(std::string_view event_type) {
   const auto rules = notification_rules();
   const auto found = std::ranges::find(rules, event_type, &notification_rule::event_type);
   return found != rules.end() ? &*found : nullptr;
+}
+
+notice_origin origin_of_notice(std::string_view name) {
+  constexpr std::string_view of_members[] = {
+      "room.unread",    "question.approved",      "question.answered",
+      "offer.made",     "offer.countered",        "review.published",
+      "review.replied", "order.return_requested", "dispute.proposed"};
+  constexpr std::string_view of_staff[] = {"support_ticket.answered",
+                                           "visitor_ticket.answered",
+                                           "dispute.question_asked",
+                                           "case.decided",
+                                           "notice.decided",
+                                           "report.decided",
+                                           "restriction.issued",
+                                           "restriction.decided",
+                                           "room.fraud_warning",
+                                           "user.suspended",
+                                           "user.banned",
+                                           "user.reinstated"};
+  if (std::ranges::count(of_members, name) > 0) return notice_origin::member;
+  return std::ranges::count(of_staff, name) > 0 ? notice_origin::staff : notice_origin::program;
 }
 
 std::optional<messaging::notice> notice_of(const feed_event& event, const user_id& account,

@@ -36,6 +36,10 @@ std::span<const notification_rule> notification_rules();
 /// Returns null if events of this type cause no notification.
 const notification_rule* find_notification_rule(std::string_view event_type);
 
+/// The author of the words that a notice announces. Most notices come from the program itself.
+enum class notice_origin { program, member, staff };
+notice_origin origin_of_notice(std::string_view name);
+
 /// Returns the notice about an event for one of its accounts, if that account is to get one.
 std::optional<messaging::notice> notice_of(const feed_event& event, const user_id& account,
                                            market_parts parts = {});

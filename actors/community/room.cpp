@@ -29,6 +29,14 @@ std::uint64_t reading_position::count_unread() const {
                          [](std::uint64_t sum, const unread_run& run) { return sum + run.count; });
 }
 
+message without_fraud(message stored, const std::optional<user_id>& hidden_sender) {
+  if (stored.sender_id != hidden_sender) return stored;
+  hide_content(stored);
+  stored.case_id.reset();
+  stored.deleted = true;
+  return stored;
+}
+
 moderation::content content_of(message shown) {
   auto text = std::exchange(shown.text, {});
   std::optional<std::string> picture_url;
@@ -71,6 +79,26 @@ bool is_member(const state& s, const entity_id& who) {
 
 bool is_blocked(const state& s) { return s.buyer_position.blocks || s.seller_position.blocks; }
 problem blocked_room_problem() { return {code::user_blocked, "one of you has blocked the other"}; }
+
+since_format<8, user_id> hidden_sender_for(const state& s, const entity_id& reader) {
+  const auto& partner = partner_of(s, user_id{reader});
+  const auto& fraud = reading_position_of(s, partner).standing.fraud;
+  if (!fraud || *fraud != fraud_measure::hide) return {};
+  return partner;
+}
+
+/// A text with a warning also counts after the seller's reply: the usual scam begins with a
+/// greeting.
+std::optional<problem> check_counted(const state& s, const moderation::screening& screened,
+                                     const context& ctx) {
+  const bool is_answered = s.buyer_position.received_at != instant{};
+  if (!screened.is_uncounted || ctx.caller != s.subject.buyer || !s.subject.listing ||
+      (s.deals && !s.deals->orders.empty()) || (is_answered && !screened.warnings))
+    return std::nullopt;
+  return problem{uncounted_opening, "the copies of this text are not counted yet"}
+      .with("listing_id", to_text(*s.subject.listing))
+      .with("seller_id", to_text(s.subject.seller));
+}
 
 std::vector<user_id> members_of(const state& s) { return {s.subject.buyer, s.subject.seller}; }
 
@@ -181,6 +209,7 @@ decision_result handle(const state& s, const post& c, const context& ctx) {
   if (c.text.empty() && !c.image)
     return invalid_field("/text", code::validation_failed, "is required without a picture");
   if (is_blocked(s)) return blocked_room_problem();
+  TRY_VOID(check_counted(s, c.screening, ctx));
   message made{.id = ctx.make_id<message_id>(s.id.slot),
                .room_id = s.id,
                .seq = s.last_seq + 1,
@@ -188,7 +217,8 @@ decision_result handle(const state& s, const post& c, const context& ctx) {
                .client_msg_id = c.client_msg_id,
                .text = c.text,
                .created_at = ctx.now,
-               .image = c.image};
+               .image = c.image,
+               .warnings = c.screening.warnings};
   decision<event> d{.reply = {.content = reply_stored_row{}, .created = true}};
   if (c.screening.action != moderation::rule_action::allow)
     moderation::submit(content_of(made), c.screening,
@@ -201,7 +231,8 @@ decision_result handle(const state& s, const post& c, const context& ctx) {
                      .text = made.text,
                      .at = made.created_at,
                      .held = c.screening.hides(),
-                     .image = made.image}};
+                     .image = made.image,
+                     .warnings = made.warnings}};
   store_and_push(s, made, d.effects);
   picture::report_uses({}, picture::as_list(c.image), d.effects);
   return with_member_notifications(s, std::move(d), members_of(s), ctx.now);
@@ -235,7 +266,10 @@ decision_result handle(const state& s, const change_message& c, const context& c
   if (c.version && *c.version != found->version) return version_conflict(found->version);
   if (c.text && is_blocked(s)) return blocked_room_problem();
   if (c.screening.hides()) return moderation::content_blocked_problem();
+  TRY_VOID(check_counted(s, c.screening, ctx));
   auto changed = *found;
+  // An edit keeps the picture, and so its warning.
+  if (c.screening.warnings || !c.text || !changed.image) changed.warnings = c.screening.warnings;
   changed.text = c.text.value_or("");
   changed.deleted = !c.text;
   if (changed.deleted) changed.image.reset();
@@ -307,6 +341,8 @@ decision_result handle(const state& s, const standing_notice& c, const context&)
   decision<event> d;
   if (c.number <= reading_position_of(s, c.user).standing.number) return d;
   d.events.push_back(c);
+  if (c.announces_fraud && !reading_position_of(s, c.user).standing.fraud)
+    d.events.emplace_back(fraud_announced{c.user});
   push_change_notice({partner_of(s, c.user)}, {.room_id = s.id, .last_seq = s.last_seq}, d.effects);
   return d;
 }
@@ -360,7 +396,11 @@ view view_of(const state& s, const entity_id& viewer) {
              .blocked = is_blocked(s),
              .updated_at = updated_at(s),
              .version = s.version,
-             .partner_restricted = other.standing.is_restricted};
+             .partner_restricted = other.standing.is_restricted,
+             .partner_is_fraud = other.standing.fraud.has_value()};
+  if (shown.last_message)
+    shown.last_message =
+        without_fraud(*std::move(shown.last_message), hidden_sender_for(s, viewer));
   if (s.deals && !s.deals->offers.empty()) shown.latest_offer_id = s.deals->offers.back();
   if (s.deals && !s.deals->orders.empty()) shown.latest_order_id = s.deals->orders.back();
   return shown;
@@ -373,7 +413,8 @@ result<reply_value> ask(const state& s, const query& q, const context& ctx) {
     return reply_value{deals_response{.subject = s.subject,
                                       .opened_at = s.opened_at,
                                       .deals = s.deals.value_or(linked_deals{})}};
-  return reply_value{membership_response{s.last_seq, s.last_changed_seq}};
+  return reply_value{
+      membership_response{s.last_seq, s.last_changed_seq, hidden_sender_for(s, ctx.caller)}};
 }
 
 // -- public events --------------------------------------------------------------------------------
@@ -386,8 +427,13 @@ constexpr auto message_events = make_event_types<message_event_data>({
     {"message.moderated", "A moderator hid or released the text of a chat message."},
     {"room.unread", "The other member wrote for the first time in ten minutes."},
 });
+constexpr auto fraud_events = make_event_types<fraud_announced>({
+    {"room.fraud_warning", "The other member was suspended or banned for fraud."},
+});
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  if (const auto* fraud = std::get_if<fraud_announced>(&e))
+    feed.add(fraud_events["room.fraud_warning"], *fraud, {partner_of(s, fraud->sender_id)});
   if (const auto* change = std::get_if<message_changed>(&e)) {
     const auto& now = change->message;
     feed.add(now.deleted ? message_events["message.deleted"] : message_events["message.edited"],
@@ -421,7 +467,7 @@ std::vector<personal_rows> personal_rows_of(const state& s) {
 }
 
 RESALEHUB_ENTITY_KIND("room", .transitions = table.describe(),
-                      .event_types = describe_events(message_events),
+                      .event_types = describe_events(message_events, fraud_events),
                       .personal_data = personal_data_use::exported_view,
                       .indexes = {{"messages", row_slot::id_in_index_name}})
 

@@ -95,9 +95,14 @@ struct message {
   std::optional<picture_id> image = {};
   /// Set while moderation hides the text and the picture. The sender can see them in this case.
   std::optional<moderation::case_id> case_id = {};
+  moderation::warning_list warnings = {};
 };
 RESALEHUB_DESCRIBE(message, id, room_id, seq, sender_id, client_msg_id, text, created_at, version,
-                   deleted, image, case_id)
+                   deleted, image, case_id, warnings)
+
+/// Returns the message as a deleted one if it is from `hidden_sender`. The stored row stays, as
+/// evidence and for a successful appeal.
+message without_fraud(message stored, const std::optional<user_id>& hidden_sender);
 
 moderation::content content_of(message shown);
 /// A room stores no standing for a message. Only a new message can be held, which gives it revision
@@ -178,6 +183,11 @@ RESALEHUB_DESCRIBE(state, id, phase, subject, last_seq, last_message, changeable
 struct open {
   room::subject subject;
 };
+/// The refusal of a text with `screening::is_uncounted` with which a buyer approaches a seller. The
+/// gateway then counts the copies of that text and sends the command again. So the messages of a
+/// running conversation cost no further request.
+inline constexpr code uncounted_opening = code::limit_exceeded;
+
 /// Sent by a member. The reply is the new `message`. The gateway derives the idempotency key from
 /// client_msg_id, so that a retry does not post the message again.
 struct post {
@@ -261,6 +271,7 @@ struct posted {
   instant at;
   bool held = false;  ///< the text is empty then
   std::optional<picture_id> image = {};
+  moderation::warning_list warnings = {};
 };
 struct read_marked {
   user_id member;
@@ -311,9 +322,14 @@ struct adopted {
 struct message_adopted {
   room::message message;
 };
+struct fraud_announced {  ///< Also the data of the public event.
+  user_id sender_id;
+};
 using event = std::variant<opened, posted, read_marked, reported, report_scheduled, message_changed,
                            preferences_set, message_moderated, block_set, standing_notice, closed,
-                           offer_linked, order_linked, awaits_open_set, adopted, message_adopted>;
+                           offer_linked, order_linked, awaits_open_set, adopted, message_adopted,
+                           fraud_announced>;
+RESALEHUB_DESCRIBE(fraud_announced, sender_id)
 RESALEHUB_DESCRIBE(adopted, id, subject, at, is_closed, history, first_version)
 RESALEHUB_DESCRIBE(message_adopted, message)
 RESALEHUB_DESCRIBE(awaits_open_set, on)
@@ -324,7 +340,7 @@ RESALEHUB_DESCRIBE(block_set, member, on, list_version)
 RESALEHUB_DESCRIBE(message_changed, message)
 RESALEHUB_DESCRIBE(preferences_set, member, muted, archived)
 RESALEHUB_DESCRIBE(opened, id, subject, at)
-RESALEHUB_DESCRIBE(posted, id, seq, sender, client_msg_id, text, at, held, image)
+RESALEHUB_DESCRIBE(posted, id, seq, sender, client_msg_id, text, at, held, image, warnings)
 RESALEHUB_DESCRIBE(read_marked, member, seq)
 RESALEHUB_DESCRIBE(reported, at)
 
@@ -367,6 +383,7 @@ struct view {
   bool partner_restricted = false;  ///< the other member is suspended or banned, and cannot reply
   std::optional<offer_id> latest_offer_id = {};
   std::optional<order_id> latest_order_id = {};  ///< from which a member has last come here
+  bool partner_is_fraud = false;                 ///< the reason of `partner_restricted` is fraud
 };
 struct deals_response {
   room::subject subject;
@@ -387,15 +404,16 @@ struct change_notice {
 struct membership_response {
   std::uint64_t last_seq;
   std::uint64_t last_changed_seq;
+  since_format<8, user_id> hidden_sender = {};  ///< see `without_fraud`
 };
 RESALEHUB_DESCRIBE(context_view, listing_id, order_id)
 RESALEHUB_DESCRIBE(view, id, participants, people, context, last_message, last_seq, read_seq,
                    unread, muted, archived, blocked, updated_at, version, partner_restricted,
-                   latest_offer_id, latest_order_id)
+                   latest_offer_id, latest_order_id, partner_is_fraud)
 RESALEHUB_DESCRIBE(deals_response, subject, opened_at, deals)
 RESALEHUB_DESCRIBE(read_receipt, room_id, reader_id, seq)
 RESALEHUB_DESCRIBE(change_notice, room_id, last_seq)
-RESALEHUB_DESCRIBE(membership_response, last_seq, last_changed_seq)
+RESALEHUB_DESCRIBE(membership_response, last_seq, last_changed_seq, hidden_sender)
 
 RESALEHUB_PROTOCOL(
     room_id, view,

@@ -37,6 +37,7 @@ void report_to_room_lists(const std::vector<user_id>& members, const state& afte
 void hide_content(message& hidden) {
   hidden.text.clear();
   hidden.image.reset();
+  hidden.warnings.reset();
   hidden.case_id = moderation::case_of(hidden.room_id, hidden.seq);
 }
 
@@ -99,7 +100,8 @@ void apply_event(state& s, const posted& e) {
                            .client_msg_id = e.client_msg_id,
                            .text = {},
                            .created_at = e.at,
-                           .image = e.image};
+                           .image = e.image,
+                           .warnings = e.warnings};
   if (s.changeable.size() == changeable_messages_max) s.changeable.erase(s.changeable.begin());
   std::erase_if(s.changeable,
                 [&](const message& one) { return e.at - one.created_at > change_period; });
@@ -173,6 +175,7 @@ void apply_event(state& s, const reported& e) {
   s.reported_at = e.at;
   s.report_scheduled = false;
 }
+void apply_event(state&, const fraud_announced&) {}
 void apply_event(state& s, const closed&) { s.is_closed = true; }
 void apply_event(state& s, const report_scheduled&) { s.report_scheduled = true; }
 

@@ -1,6 +1,7 @@
 #include "actors/community/room_list.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "actors/community/room.hpp"
 #include "actors/entity/channels.hpp"
@@ -66,7 +67,11 @@ result<decision<event>> handle(const state& s, const update_room& c, const conte
   if (const bool on = has_blocked(s, now.summary.partner); on != now.summary.blocks_partner)
     d.effects.push_back(
         send_to(now.room_id, room::set_block{.on = on, .list_version = s.version + 1}));
-  if (!is_known && s.standing.number > 0) d.effects.push_back(send_to(now.room_id, s.standing));
+  if (!is_known && s.standing.number > 0) {
+    auto notice = s.standing;
+    if (notice.fraud) notice.announces_fraud = true;
+    d.effects.push_back(send_to(now.room_id, notice));
+  }
   const auto unread_before = is_known ? before->summary.unread : 0;
   const bool was_archived = is_known && before->summary.archived;
   if (now.summary.unread == unread_before && now.summary.archived == was_archived) return d;
@@ -84,7 +89,12 @@ result<decision<event>> handle(const state& s, const standing_notice& c, const c
   decision<event> d;
   if (c.number <= s.standing.number) return d;
   d.events.push_back(c);
-  for (const auto& one : s.entries) d.effects.push_back(send_to(one.room_id, c));
+  std::set<user_id> warned;
+  for (const auto& one : s.entries) {
+    auto notice = c;
+    if (c.fraud && warned.insert(one.summary.partner).second) notice.announces_fraud = true;
+    d.effects.push_back(send_to(one.room_id, notice));
+  }
   return d;
 }
 

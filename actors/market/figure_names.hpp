@@ -23,6 +23,8 @@ enum class figure : char {
   listings = 'l',
   listings_sold_soon = 't',
   listings_sold_undated = 'n',
+  held = 'h',
+  held_released = 'H',
 };
 
 struct later_figure {

@@ -15,6 +15,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::active, action<add_picture>, role::staff, phase::active},
     {phase::active, action<claim_ownership>, role::system, phase::active},
     {phase::active, action<note_import>, role::staff, phase::active},
+    {phase::active, action<set_throwaway_domains>, role::staff, phase::active},
 });
 
 std::string revision_key(std::uint64_t revision, const context& ctx) {
@@ -82,6 +83,18 @@ result<decision<event>> handle(const state&, const note_import&, const context&)
   return decision<event>{};
 }
 
+result<decision<event>> handle(const state&, const set_throwaway_domains& c, const context& ctx) {
+  decision<event> d;
+  const std::string index{throwaway_index};
+  for (std::size_t i = 0; i < throwaway_buckets; ++i) {
+    const auto key = row_key::ascending(i) + row_key::of_id(ctx.self);
+    if (i < c.buckets.size() && !c.buckets[i].empty())
+      d.effects.emplace_back(store_row{.index = index, .key = key, .value = c.buckets[i]});
+    else d.effects.emplace_back(erase_row{.index = index, .key = key});
+  }
+  return d;
+}
+
 void apply_event(state& s, const saved& e) { s.version_for_clients = e.summary.revision; }
 void apply_event(state& s, const duties_changed& e) { s.duties = e.duties; }
 void apply_event(state& s, const picture_added& e) { s.pictures.insert(e.hash); }
@@ -90,7 +103,8 @@ void apply_event(state& s, const ownership_claimed& e) { s.first_owner = e.owner
 }  // namespace
 
 RESALEHUB_SENDERS(sent<save, add_picture>{sent_by::staff_or_operator},
-                  sent<claim_ownership>{sent_by::gateway}, sent<note_import>{sent_by::operator_})
+                  sent<claim_ownership>{sent_by::gateway}, sent<note_import>{sent_by::operator_},
+                  sent<set_throwaway_domains>{sent_by::staff})
 RESALEHUB_DECIDE_BY_HANDLE()
 RESALEHUB_APPLY_BY_EVENT()
 

@@ -35,6 +35,9 @@ inline constexpr std::string_view documents_index = "market/documents";
 inline constexpr std::string_view history_index = "market/history";
 /// By hash: a packed `market_picture`.
 inline constexpr std::string_view pictures_index = "market/pictures";
+/// By `row_key::ascending(bucket)`: throwaway mail domains, each followed by a line feed.
+inline constexpr std::string_view throwaway_index = "market/throwaway";
+inline constexpr std::uint32_t throwaway_buckets = 64;
 
 struct revision_summary {
   std::uint64_t revision = 0;
@@ -87,9 +90,15 @@ struct claim_ownership {
 };
 /// Sent by an operator at the start of `market import`. It only leaves an entry in the audit log.
 struct note_import {};
+/// Sent by an administrator. Replaces all rows of `throwaway_index`; a missing bucket is empty.
+struct set_throwaway_domains {
+  std::vector<std::string> buckets = {};
+  static constexpr std::uint32_t since_format = 8;
+};
 RESALEHUB_DESCRIBE(save, document, author, changed, restored)
 RESALEHUB_DESCRIBE(add_picture, hash, picture)
 RESALEHUB_DESCRIBE(claim_ownership, owner)
+RESALEHUB_DESCRIBE(set_throwaway_domains, buckets)
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -114,8 +123,9 @@ RESALEHUB_DESCRIBE(saved, summary)
 RESALEHUB_DESCRIBE(picture_added, hash)
 RESALEHUB_DESCRIBE(ownership_claimed, owner)
 
-RESALEHUB_PROTOCOL(market_id, void,
-                   command_list<internal_reply<revision_summary, save>,
-                                no_reply<add_picture, claim_ownership, note_import>>)
+RESALEHUB_PROTOCOL(
+    market_id, void,
+    command_list<internal_reply<revision_summary, save>,
+                 no_reply<add_picture, claim_ownership, note_import, set_throwaway_domains>>)
 
 }  // namespace resalehub::market

@@ -26,14 +26,34 @@ enum class rule_action {
 };
 BOOST_DESCRIBE_ENUM(rule_action, allow, flag, hold, block)
 
+/// The built-in rules (docs/market/strangers.md). Cases store these names.
+inline constexpr std::string_view reserved_name_rule = "safeguards.reserved_name";
+inline constexpr std::string_view newcomer_link_rule = "safeguards.newcomer_link";
+inline constexpr std::string_view same_text_rule = "safeguards.same_text";
+inline constexpr std::string_view repeated_listing_rule = "safeguards.repeated_listing";
+
+/// A step of the usual scam (docs/market/warnings.md).
+enum class danger_sign {
+  link,             ///< a web address, also a bare or spelled-out host
+  qr_code,          ///< in a photo, or a request to scan one
+  contact_data,     ///< an e-mail address, a phone number or the handle of a messenger
+  contact_request,  ///< asks for such data, or to talk elsewhere
+  outside_payment,  ///< talk of paying elsewhere, or of bank data, a code or a password
+};
+BOOST_DESCRIBE_ENUM(danger_sign, link, qr_code, contact_data, contact_request, outside_payment)
+
+using warning_list = since_format<8, std::vector<danger_sign>>;  ///< never an empty list
+
 /// The result of applying the rules. The default means that no rule matched.
 struct screening {
   rule_action action = rule_action::allow;  ///< the strictest action of the matching rules
   std::vector<std::string> rules = {};      ///< their names
+  warning_list warnings = {};               ///< only for chat messages and questions
+  since_format<8, bool> is_uncounted = {};  ///< see `room::uncounted_opening`
 
   bool hides() const { return action >= rule_action::hold; }
 };
-RESALEHUB_DESCRIBE(screening, action, rules)
+RESALEHUB_DESCRIBE(screening, action, rules, warnings, is_uncounted)
 
 BOOST_DEFINE_ENUM_CLASS(content_status, approved, pending, changes_requested, rejected)
 

@@ -45,6 +45,7 @@ constexpr notification_rule community_notifications[] = {
     {"review.published", audience::counterparty, "reviews", "/orders/{order_id}"},
     {"review.replied", audience::counterparty, "reviews", "/orders/{order_id}"},
     {"room.unread", audience::everybody, "chat", "/messages/{id}"},
+    {"room.fraud_warning", audience::everybody, "account", "/messages/{id}"},
 };
 
 RESALEHUB_KINDS(community_kinds, review, room, room_list, inbox, sandbox_outbox)

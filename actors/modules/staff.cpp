@@ -11,6 +11,7 @@ constexpr notification_rule staff_notifications[] = {
     {"staff.coupon_changed", audience::everybody, "support", "/staff/coupons"},
     {"staff.data_exported", audience::everybody, "support", "/staff/audit-log"},
     {"staff.second_factor_reset", audience::everybody, "support", "/staff/audit-log"},
+    {"staff.many_declines", audience::everybody, "support", "/staff/money"},
     {"case.decided", audience::everybody, "support", "/cases/{id}"},
     {"report.decided", audience::everybody, "support", "/support"},
     {"support_ticket.answered", audience::everybody, "support", "/support/{id}"},

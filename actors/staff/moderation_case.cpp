@@ -12,13 +12,16 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/market/active_settings.hpp"
+#include "actors/market/figure_names.hpp"
 #include "actors/staff/case_reasons.hpp"
+#include "actors/staff/common_case.hpp"
 #include "actors/staff/content_notice.hpp"
 #include "actors/staff/rule_matcher.hpp"
 
 namespace resalehub::moderation_case {
 
 std::string author_cases_index(const user_id& author) { return "cases/" + to_text(author); }
+std::string copies_index(const user_id& author) { return "cases/copies/" + to_text(author); }
 std::string earlier_contents_index(const entity_id& of_case) {
   return "evidence/" + to_text(of_case);
 }
@@ -174,7 +177,12 @@ bool has_other_content(const state& s, const moderation::submission& seen) {
 
 void enqueue(const state& s, const moderation::submission& seen, const context& ctx,
              decision<event>& d) {
-  d.events.push_back(queued{.submission = seen, .at = ctx.now});
+  queued e{.submission = seen, .at = ctx.now};
+  if (ctx.format >= strangers_format) {
+    if (seen.standing.status == content_status::pending) e.held_at = ctx.now;
+    if (is_spam(seen)) e.copy_number = s.version;
+  }
+  d.events.emplace_back(std::move(e));
   if (s.phase != phase::overturned) advance_restriction(s, restriction::phase::ended, {}, d);
   if (s.phase != phase::queued || !has_other_content(s, seen)) return;
   const earlier_content replaced{.text = s.content.text.unmarked(),
@@ -271,17 +279,9 @@ decision_result handle(const state& s, const release& c, const context& ctx) {
   return decision<event>{.events = {lease_changed{}}};
 }
 
-/// An expired lease still counts until another moderator claims the case.
-decision_result handle(const state& s, const decide_& c, const context& ctx) {
-  if (!is_staff(s, ctx.caller)) return entity_not_found();
-  TRY_VOID(table.next(s.phase, c, role::staff));
-  if (!has_lease(s, c.by)) return problem{code::lease_lost, "claim this case and read it again"};
+decision<event> rule_on_content(const state& s, const decide_& c, const context& ctx,
+                                bool is_quiet = false) {
   const auto chosen = c.body.decision;
-  if (std::ranges::count(allowed_decisions(s), chosen) == 0)
-    return invalid_field("/decision", code::validation_failed, "must be one of allowed_decisions");
-  if (chosen != outcome::approve && !c.body.policy_ref)
-    return invalid_field("/policy_ref", code::validation_failed, "is required for this decision");
-  TRY_VOID(restriction::check_ground(c.body.ground, c.body.reference));
   const ruling made{.body = c.body, .moderator_id = c.by, .at = ctx.now};
   const bool is_appeal = s.phase == phase::appealed;
   const bool upholds = is_appeal && chosen == outcome::reject;
@@ -295,12 +295,41 @@ decision_result handle(const state& s, const decide_& c, const context& ctx) {
   } else {
     if (hides && gives_reasons(ctx))
       impose_restriction(s.content.author, statement_of_ruling(s, c), ctx, d);
-    d.events.push_back(decided{made});
+    decided e{.ruling = made};
+    if (is_quiet) e.is_quiet = true;
+    d.events.emplace_back(std::move(e));
   }
   if (status != s.standing.status && !s.verdict_under_way) send_verdict(s, status, d);
-  if (chosen == outcome::suspend) d.effects.push_back(suspend_author(s, c, ctx));
   answer_reporters(s, hides ? report_outcome::removed : report_outcome::kept, d);
   return d;
+}
+
+/// An expired lease still counts until another moderator claims the case.
+decision_result handle(const state& s, const decide_& c, const context& ctx) {
+  if (!is_staff(s, ctx.caller)) return entity_not_found();
+  TRY_VOID(table.next(s.phase, c, role::staff));
+  if (!has_lease(s, c.by)) return problem{code::lease_lost, "claim this case and read it again"};
+  const auto chosen = c.body.decision;
+  if (std::ranges::count(allowed_decisions(s), chosen) == 0)
+    return invalid_field("/decision", code::validation_failed, "must be one of allowed_decisions");
+  if (chosen != outcome::approve && !c.body.policy_ref)
+    return invalid_field("/policy_ref", code::validation_failed, "is required for this decision");
+  TRY_VOID(restriction::check_ground(c.body.ground, c.body.reference));
+  decision<event> d;
+  if (s.copies) {
+    TRY_VOID(decide_copies(*s.copies, c, d));
+    d.events.emplace_back(decided{{.body = c.body, .moderator_id = c.by, .at = ctx.now}});
+  } else {
+    d = rule_on_content(s, c, ctx);
+  }
+  if (chosen == outcome::suspend) d.effects.push_back(suspend_author(s, c, ctx));
+  return d;
+}
+
+decision_result handle(const state& s, const decide_copy& c, const context& ctx) {
+  if (s.copy_number.value_or(UINT64_MAX) != c.number) return decision<event>{};
+  if (c.decision) return rule_on_content(s, *c.decision, ctx, c.is_quiet);
+  return decision<event>{.events = {queued{.submission = {s.content, s.standing}, .at = ctx.now}}};
 }
 
 /// The restriction has checked the deadline of the appeal that it passes on.
@@ -340,6 +369,8 @@ void enter(state& s, phase to, instant at) {
   if (s.phase != to) s.changed_at = at;
   s.phase = to;
   s.lease.reset();
+  s.copy_number.reset();
+  if (s.copies) s.copies = copy_list{};
 }
 
 void apply_event(state& s, const queued& e) {
@@ -354,6 +385,8 @@ void apply_event(state& s, const queued& e) {
   s.restriction_id.reset();
   if (!s.standing.is_public()) s.is_known_to_author = true;
   enter(s, phase::queued, e.at);
+  s.copy_number = e.copy_number;
+  if (!s.held_at) s.held_at = e.held_at;
 }
 void apply_event(state& s, const auto_blocked& e) {
   s.first_ruling = ruling{.body = {.decision = outcome::reject}, .moderator_id = {}, .at = e.at};
@@ -363,11 +396,14 @@ void apply_event(state& s, const reported& e) {
   s.reports.push_back(e.complaint);
   while (s.reports.size() > reports_max) s.reports.erase(s.reports.begin() + first_reports_max);
 }
-void apply_event(state& s, const lease_changed& e) { s.lease = e.lease; }
+void apply_event(state& s, const lease_changed& e) {
+  s.lease = e.lease;
+  if (s.copies) s.copies->has_unseen = false;
+}
 void apply_event(state& s, const decided& e) {
   s.first_ruling = e.ruling;
   s.standing.status = status_after(e.ruling.body.decision);
-  if (e.ruling.body.decision != outcome::approve) s.is_known_to_author = true;
+  if (e.ruling.body.decision != outcome::approve && !s.copies) s.is_known_to_author = true;
   enter(s, phase::decided, e.ruling.at);
 }
 void apply_event(state& s, const appealed& e) {
@@ -394,12 +430,17 @@ void apply_event(state& s, const restriction_imposed& e) { s.restriction_id = e.
 
 RESALEHUB_SENDERS(sent<report>{sent_by::person},
                   sent<appeal>{sent_by::person | sent_by::entity<restriction::restriction_id>},
+                  sent<update_copy, decide_copy>{sent_by::entity<case_id>},
                   sent<await_decision>{sent_by::entity<notice_id>},
                   sent<claim, release, decide_, take_up>{sent_by::staff},
                   sent<moderation::submission>{sent_by::person | sent_by::any_entity},
                   sent<receive_answer, erase_person>{sent_by::self})
 
-RESALEHUB_DECIDE_BY_HANDLE()
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  auto d = visit_one([&](const auto& one) -> decision_result { return handle(s, one, ctx); }, c);
+  if (d && !std::holds_alternative<decide_copy>(c)) inform_common_case(s, ctx, *d);
+  return d;
+}
 
 RESALEHUB_APPLY_BY_EVENT()
 
@@ -444,6 +485,7 @@ view view_of(const state& s, const entity_id& viewer) {
   v.lease = s.lease;
   v.allowed_decisions = allowed_decisions(s);
   v.waiting_notices = waiting_notices(s);
+  if (s.copies) v.copies = s.copies->waiting.size();
   return v;
 }
 
@@ -454,18 +496,28 @@ result<reply_value> ask(const state& s, const query& q, const context& ctx) {
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
-  if (s.phase == phase::absent || s.phase == phase::closed) return;
+  if (s.phase == phase::absent || s.phase == phase::closed || (s.copies && !is_open(s))) return;
   const auto newest_first = row_key::newest_first(s.changed_at, id_of(s));
   if (s.is_known_to_author)
     rows.push_back(
         {.index = author_cases_index(s.content.author), .key = newest_first, .value = {}});
   if (!is_open(s))
     return rows.push_back({.index = std::string{decided_index}, .key = newest_first, .value = {}});
+  if (s.copy_number) {
+    rows.push_back({.index = copies_index(s.content.author), .key = newest_first, .value = {}});
+    if (s.reports.empty() && s.waiting.empty()) return;
+  }
   const auto rank =
       s.changed_at - instant{} - head_start_per_point * static_cast<std::int64_t>(score_of(s));
   rows.push_back({.index = std::string{queue_index},
                   .key = row_key::lowest_amount_first(rank.count(), id_of(s)),
                   .value = packed(assignment_of(s))});
+}
+
+void add_figures(const state& s, figure_list& figures) {
+  if (!s.held_at) return;
+  add_figure(figures, *s.held_at, {figure::held}, 1);
+  if (s.standing.is_public()) add_figure(figures, *s.held_at, {figure::held_released}, 1);
 }
 
 // -- public events --------------------------------------------------------------------------------
@@ -481,6 +533,7 @@ constexpr auto report_events = make_event_types<report_event_data>({
 });
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  if (s.copies) return;
   if (const auto* answered = std::get_if<reporters_answered>(&e))
     feed.add(report_events["report.decided"],
              {.kind = s.content.kind, .target_id = s.content.entity, .outcome = answered->outcome},
@@ -490,7 +543,9 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
                         .content_status = s.standing.status,
                         .restriction_id = s.restriction_id};
   std::vector<user_id> readers;
-  if (s.is_known_to_author) readers.push_back(s.content.author);
+  const auto* ruled = std::get_if<decided>(&e);
+  if (s.is_known_to_author && (ruled == nullptr || !ruled->is_quiet))
+    readers.push_back(s.content.author);
   using std::holds_alternative;
   if (holds_alternative<queued>(e)) feed.add(case_events["case.opened"], data, readers);
   if (holds_alternative<appealed>(e)) feed.add(case_events["case.appealed"], data, readers);

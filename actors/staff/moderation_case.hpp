@@ -8,6 +8,8 @@
 ///
 /// If the market has turned notices on, a decision that hides content imposes a restriction with a
 /// statement of reasons, and each decision goes to the reporters who wait for it.
+///
+/// The cases of one author's spam wait behind one common case (common_case.hpp).
 
 #include <variant>
 
@@ -27,11 +29,14 @@ inline constexpr std::size_t first_reports_max = 50;
 inline constexpr std::size_t reports_max = 100;
 /// A further notice asks again later. A further reporter is not told the decision.
 inline constexpr std::size_t waiting_max = 200;
+/// A further copy enters the queue by itself.
+inline constexpr std::size_t copies_max = 5'000;
 
 /// The open cases, the most urgent first. The value of a row is a packed `assignment`.
 inline constexpr std::string_view queue_index = "cases/open";
 inline constexpr std::string_view decided_index = "cases/decided";  ///< newest first
 std::string author_cases_index(const user_id& author);              ///< newest first
+std::string copies_index(const user_id& author);  ///< the waiting ones, newest first
 /// The value of a row is an `earlier_content`, oldest first.
 std::string earlier_contents_index(const entity_id& of_case);
 
@@ -118,6 +123,17 @@ RESALEHUB_DESCRIBE(assignment, author, decided_by, lease)
 /// content. Only an administrator may take the appeal against their own decision.
 std::optional<problem> check_claim(const assignment& of, const moderator& by, instant now);
 
+struct waiting_copy {
+  case_id id;
+  std::uint64_t number = 0;  ///< see `state::copy_number`
+};
+struct copy_list {
+  std::vector<waiting_copy> waiting = {};
+  bool has_unseen = false;  ///< a copy has arrived or changed since the last claim
+};
+RESALEHUB_DESCRIBE(waiting_copy, id, number)
+RESALEHUB_DESCRIBE(copy_list, waiting, has_unseen)
+
 struct state {
   moderation_case::phase phase = phase::absent;
   moderation::content content = {};
@@ -136,11 +152,16 @@ struct state {
   std::uint64_t version = 0;
   std::vector<entity_id> waiting = {};  ///< the users and notices that get the next decision
   std::optional<restriction::restriction_id> restriction_id = {};  ///< of the first ruling
+  since_format<8, instant> held_at = {};  ///< when the content first waited for an approval
+  /// Set while the case waits as a copy. It grows when the content changes.
+  since_format<8, std::uint64_t> copy_number = {};
+  since_format<8, copy_list> copies = {};  ///< set only in a common case
   static constexpr std::string_view packed_only_if_set[] = {"waiting", "restriction_id"};
 };
 RESALEHUB_DESCRIBE(state, phase, content, standing, earlier_text, rules, reports, lease,
                    first_ruling, appeal_text, appeal_ruling, verdict_under_way, is_known_to_author,
-                   changed_at, version, waiting, restriction_id)
+                   changed_at, version, waiting, restriction_id, held_at, copy_number, copies)
+void add_figures(const state& s, figure_list& figures);
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -176,6 +197,22 @@ struct decide_ {
 struct appeal {  ///< Sent by the author, or by the restriction for them.
   appeal_body body;
 };
+/// Sent by a copy to the common case, which stores it as an event.
+struct update_copy {
+  waiting_copy copy;
+  std::optional<moderation::submission> submission = {};  ///< empty: it no longer waits
+  instant at = {};
+  static constexpr std::uint32_t since_format = 8;
+};
+/// Sent by the common case to a copy, which ignores it if its number has changed.
+struct decide_copy {
+  std::uint64_t number = 0;
+  std::optional<decide_> decision = {};  ///< empty: the common case is full
+  bool is_quiet = false;                 ///< the author is notified of another copy
+  static constexpr std::uint32_t since_format = 8;
+};
+RESALEHUB_DESCRIBE(update_copy, copy, submission, at)
+RESALEHUB_DESCRIBE(decide_copy, number, decision, is_quiet)
 RESALEHUB_DESCRIBE(report, seen, complaint)
 RESALEHUB_DESCRIBE(claim, by, lease_ms)
 RESALEHUB_DESCRIBE(await_decision, seen)
@@ -190,6 +227,8 @@ RESALEHUB_DESCRIBE(appeal, body)
 struct queued {
   moderation::submission submission;
   instant at;
+  since_format<8, instant> held_at = {};
+  since_format<8, std::uint64_t> copy_number = {};
 };
 struct auto_blocked {
   instant at;
@@ -202,6 +241,7 @@ struct lease_changed {
 };
 struct decided {
   moderation_case::ruling ruling;
+  since_format<8, bool> is_quiet = {};  ///< see `decide_copy`
 };
 struct appealed {
   explanation text;
@@ -228,12 +268,12 @@ struct restriction_imposed {  ///< Precedes the event of its decision.
 };
 using event = std::variant<queued, auto_blocked, reported, lease_changed, decided, appealed, upheld,
                            overturned, verdict_sent, verdict_arrived, closed, decision_awaited,
-                           reporters_answered, restriction_imposed>;
-RESALEHUB_DESCRIBE(queued, submission, at)
+                           reporters_answered, restriction_imposed, update_copy>;
+RESALEHUB_DESCRIBE(queued, submission, at, held_at, copy_number)
 RESALEHUB_DESCRIBE(auto_blocked, at)
 RESALEHUB_DESCRIBE(reported, complaint)
 RESALEHUB_DESCRIBE(lease_changed, lease)
-RESALEHUB_DESCRIBE(decided, ruling)
+RESALEHUB_DESCRIBE(decided, ruling, is_quiet)
 RESALEHUB_DESCRIBE(appealed, text, at)
 RESALEHUB_DESCRIBE(upheld, ruling)
 RESALEHUB_DESCRIBE(overturned, ruling)
@@ -306,18 +346,19 @@ struct view {
   std::optional<case_lease> lease = {};
   std::vector<outcome> allowed_decisions = {};
   std::uint64_t waiting_notices = 0;
+  std::uint64_t copies = 0;  ///< that wait behind this case
 };
 RESALEHUB_DESCRIBE(target_view, kind, id, item, link, content_status)
 RESALEHUB_DESCRIBE(evidence_view, text, earlier_text, picture_url, picture_hash, has_changed)
 RESALEHUB_DESCRIBE(earlier_content, text, picture_url, replaced_at)
 RESALEHUB_DESCRIBE(view, id, status, target, author, evidence, ruling, appeal_text, appeal_ruling,
                    appeal_until, changed_at, version, reasons, reports, score, lease,
-                   allowed_decisions, restriction_id, waiting_notices)
+                   allowed_decisions, restriction_id, waiting_notices, copies)
 
 RESALEHUB_PROTOCOL(moderation::case_id, view,
                    command_list<client_reply<view, claim, release, decide_, appeal, take_up>,
                                 no_reply<moderation::submission, report, receive_answer,
-                                         erase_person, await_decision>>,
+                                         erase_person, await_decision, update_copy, decide_copy>>,
                    query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::moderation_case

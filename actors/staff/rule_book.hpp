@@ -18,7 +18,7 @@ inline constexpr std::size_t values_max = 5'000;  ///< of all rules together
 
 enum class rule_type {
   words,            ///< the text has one of the words or phrases in `values`
-  contact_details,  ///< the text has an e-mail address, a web address or a long number
+  contact_details,  ///< the text has an e-mail or web address, or a phone or account number
   speed,            ///< the author has sent more than `per_hour` pieces
   known_pictures,   ///< the picture resembles one whose hash is in `values`
   everything,
@@ -32,8 +32,10 @@ struct rule_details {
   moderation::rule_action action;  ///< `allow` turns the rule off
   std::optional<std::vector<text<1, 60>>> values = {};
   std::optional<bounded_integer<1, 100'000>> per_hour = {};
+  since_format<8, bool> newcomers_only = {};
 };
-RESALEHUB_DESCRIBE_GROUP(rule_details, name, type, applies_to, action, values, per_hour)
+RESALEHUB_DESCRIBE_GROUP(rule_details, name, type, applies_to, action, values, per_hour,
+                         newcomers_only)
 
 struct rule {
   rule_id id;

@@ -11,8 +11,6 @@ namespace {
 
 /// Scaling or compressing a picture changes a few bits of its hash.
 constexpr int picture_distance_max = 6;
-/// Dates and prices have fewer digits than this; phone numbers and bank accounts have more.
-constexpr int contact_digits_min = 9;
 
 bool is_letter_or_number(utf8proc_int32_t point) {
   const char group = *utf8proc_category_string(point);
@@ -33,33 +31,6 @@ std::vector<std::string> split_words(std::string_view text) {
   }
   if (words.back().empty()) words.pop_back();
   return words;
-}
-
-bool has_long_number(std::string_view text) {
-  int digits = 0;
-  for (const char c : text) {
-    if (c >= '0' && c <= '9') ++digits;
-    else if (std::string_view{" -/()"}.find(c) == std::string_view::npos) digits = 0;
-    if (digits == contact_digits_min) return true;
-  }
-  return false;
-}
-
-/// Looks for a word with an at sign, and after it a dot and a letter.
-bool has_email_address(std::string_view text) {
-  bool is_in_domain = false;
-  for (std::size_t i = 1; i < text.size(); ++i) {
-    if (text[i] == '@') is_in_domain = true;
-    if (text[i] == ' ' || text[i] == '\n') is_in_domain = false;
-    if (is_in_domain && text[i - 1] == '.' && text[i] >= 'a' && text[i] <= 'z') return true;
-  }
-  return false;
-}
-
-bool has_contact_details(std::string_view text) {
-  return text.find("://") != std::string_view::npos ||
-         text.find("www.") != std::string_view::npos || has_email_address(text) ||
-         has_long_number(text);
 }
 
 }  // namespace
@@ -136,7 +107,7 @@ screening rule_matcher::screen(const sample& checked, const speed_check& is_too_
   const auto matches = [&](const prepared_rule& one) {
     switch (one.rule.details.type) {
       case rule_book::rule_type::words: return one.has_phrase_in(words);
-      case rule_book::rule_type::contact_details: return has_contact_details(text);
+      case rule_book::rule_type::contact_details: return checked.has_contact_details;
       case rule_book::rule_type::speed: return is_too_fast(one.rule);
       case rule_book::rule_type::known_pictures:
         return checked.picture_hash && one.knows_picture(*checked.picture_hash);
@@ -145,6 +116,7 @@ screening rule_matcher::screen(const sample& checked, const speed_check& is_too_
     return true;
   };
   for (const auto& one : rules_) {
+    if (one.rule.details.newcomers_only.value_or(false) && !checked.is_by_newcomer) continue;
     if (!one.applies_to(checked.kind) || !matches(one)) continue;
     out.action = std::max(out.action, one.rule.details.action);
     out.rules.push_back(one.rule.details.name.value);

@@ -21,6 +21,8 @@ struct sample {
   content_kind kind;
   std::string_view text = {};
   std::optional<std::uint64_t> picture_hash = {};
+  bool is_by_newcomer = false;
+  bool has_contact_details = false;
 };
 
 class rule_matcher {

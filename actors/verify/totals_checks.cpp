@@ -3,6 +3,7 @@
 #include "actors/catalog/listing/listing.hpp"
 #include "actors/market/figure_names.hpp"
 #include "actors/money/books.hpp"
+#include "actors/staff/moderation_case.hpp"
 #include "actors/trade/order/order.hpp"
 
 namespace resalehub::verify {
@@ -38,6 +39,8 @@ figure_source source_of_figure(figure what) {
     case figure::listings: return {"new listings", listing_id::kind};
     case figure::listings_sold_soon: return {"listings sold soon", listing_id::kind};
     case figure::listings_sold_undated: return {"listings sold without a date", listing_id::kind};
+    case figure::held: return {"held content", moderation::case_id::kind};
+    case figure::held_released: return {"released content", moderation::case_id::kind};
   }
   return {"unknown figure", order_id::kind};
 }
@@ -48,6 +51,7 @@ void totals_checks::add_entity(const audited_entity& entity, pass when) {
   if (order_id::has_same_kind(entity.id)) add_order(entity, when);
   if (listing_id::has_same_kind(entity.id)) add_listing(entity, when);
   if (user_id::has_same_kind(entity.id)) add_user(entity, when);
+  if (moderation::case_id::has_same_kind(entity.id)) add_case(entity, when);
   if (books_id::has_same_kind(entity.id)) note_version(entity, any_day, when);
 }
 
@@ -118,6 +122,15 @@ void totals_checks::add_user(const audited_entity& entity, pass when) {
   if (s.phase != user::phase::active) return;
   note_version(entity, day_number_of(s.created_at), when);
   if (when == pass::second) recount(s.created_at, {figure::people}, 1);
+}
+
+void totals_checks::add_case(const audited_entity& entity, pass when) {
+  const auto s = counted_state_of<moderation_case::state>(entity);
+  if (!s.held_at) return;
+  note_version(entity, day_number_of(*s.held_at), when);
+  if (when == pass::first) return;
+  recount(*s.held_at, {figure::held}, 1);
+  if (s.standing.is_public()) recount(*s.held_at, {figure::held_released}, 1);
 }
 
 void totals_checks::add_transaction(const ledger::transaction& posted) {

@@ -39,6 +39,7 @@ class totals_checks {
   void recount(instant at, const figure_name& name, std::int64_t amount);
   void add_order(const audited_entity& entity, pass when);
   void add_listing(const audited_entity& entity, pass when);
+  void add_case(const audited_entity& entity, pass when);
   void add_user(const audited_entity& entity, pass when);
   void report(std::string_view period, std::string_view key, const compared_sum& found);
 

@@ -28,7 +28,9 @@ const messages_by_key& english_messages() { return built_in_messages().at("en");
 
 bool is_security_text(std::string_view key) {
   constexpr std::string_view prefixes[] = {"mail.code.",
-                                           "mail.contact.removed.",
+                                           "mail.contact.",
+                                           "mail.origin.",
+                                           "mail.room.fraud_warning.",
                                            "mail.payout_account.link_created.",
                                            "mail.user.accessed_by_support.",
                                            "mail.user.api_key_created.",

@@ -1,5 +1,6 @@
 #include "gateway/messages/message_renderer.hpp"
 
+#include "actors/community/notification_rules.hpp"
 #include "actors/staff/restriction.hpp"
 #include "base/encoding/format_codec.hpp"
 #include "config/options.hpp"
@@ -110,6 +111,24 @@ struct mail_sources {
   const market::safeguard_settings& safeguards;
 };
 
+/// An upgrade alone does not change a stored message, so an older notice needs the safeguards.
+notice_origin shown_origin(const messaging::notice& notice,
+                           const market::safeguard_settings& safeguards) {
+  const auto fields = decode_any_format<messaging::notice_fields>(notice.values);
+  const bool is_shown = safeguards.on || (fields && fields->has_later_parts);
+  return is_shown ? origin_of_notice(notice.name) : notice_origin::program;
+}
+
+/// Only staff get the market's colour.
+std::string html_origin(notice_origin origin, const std::string& sentence,
+                        const std::string& colour) {
+  const auto style = origin == notice_origin::staff
+                         ? "color: #fff; font-weight: 600; background: " + colour
+                         : "border: 1px dashed #5c665f";
+  return R"(<p style="padding: 8px 12px; border-radius: 4px; )" + style + "\">" +
+         escape_html(sentence) + "</p>\n";
+}
+
 /// Sets the text and the header fields of an e-mail, and returns its HTML without the layout.
 mail_page render_mail_body(const messaging::outgoing_message& message, const mail_sources& from,
                            message_texts& texts, rendered_message& out) {
@@ -120,8 +139,17 @@ mail_page render_mail_body(const messaging::outgoing_message& message, const mai
   for (std::size_t i = 0; i < message.notices.size(); ++i) {
     const auto& notice = message.notices[i];
     const auto one = texts.render(notice, facts[i], mail_arguments(keys, message, notice));
-    out.text += one.subject + "\n" + one.text + "\n";
+    out.text += one.subject + "\n";
     if (is_digest(message)) page.content += "<h2>" + escape_html(one.subject) + "</h2>\n";
+    if (const auto origin = shown_origin(notice, safeguards); origin != notice_origin::program) {
+      const auto sentence =
+          origin == notice_origin::staff
+              ? texts.line("mail.origin.staff")
+              : texts.line("mail.origin.member") + " " + texts.line("mail.origin.never");
+      out.text += sentence + "\n";
+      page.content += html_origin(origin, sentence, button_colour);
+    }
+    out.text += one.text + "\n";
     page.content += html_item(site_url, facts[i], one.title) + html_paragraph(one.text);
     if (!notice.link.empty()) {
       const auto url = site_url + with_link_secret({keys, safeguards}, notice.link, message.at);
@@ -153,11 +181,14 @@ mail_page render_mail_body(const messaging::outgoing_message& message, const mai
 
 /// `link` is empty or a space and a URL.
 std::string render_sms(const messaging::outgoing_message& message, const notice_facts& facts,
-                       const std::string& subject, const std::string& link, message_texts& texts) {
+                       const std::string& subject, const std::string& link, message_texts& texts,
+                       bool is_from_member) {
+  const auto sender = is_from_member && !is_digest(message) ? texts.line("mail.origin.member_sms")
+                                                            : texts.market_name();
   const bool adds_name =
       !is_digest(message) && !facts.name.empty() && subject.find(facts.name) == std::string::npos;
   const auto frame = [&](const std::string& line) {
-    return texts.market_name() + ": " + line + (adds_name ? " (" + facts.name + ")" : "") + link;
+    return sender + ": " + line + (adds_name ? " (" + facts.name + ")" : "") + link;
   };
   const auto& notice = message.notices.at(0);
   const auto fields = decode_any_format<messaging::notice_fields>(notice.values);
@@ -211,6 +242,7 @@ rendered_message message_renderer::render(const messaging::outgoing_message& mes
                        .url = site_url + link,
                        .created_at = message.at};
   if (facts.front().picture) out.image_url = picture_url(site_url, *facts.front().picture);
+  const bool is_from_member = shown_origin(first, settings.safeguards()) == notice_origin::member;
   if (message.channel == messaging::channel::email) {
     const mail_sources from{.site_url = site_url,
                             .facts = facts,
@@ -220,10 +252,10 @@ rendered_message message_renderer::render(const messaging::outgoing_message& mes
     const auto page = render_mail_body(message, from, texts, out);
     out.html = html_in_layout(*this, settings, texts, page);
   } else if (message.channel == messaging::channel::sms) {
-    out.text =
-        render_sms(message, facts.front(), out.subject, link.empty() ? "" : " " + out.url, texts);
+    out.text = render_sms(message, facts.front(), out.subject, link.empty() ? "" : " " + out.url,
+                          texts, is_from_member);
   } else {
-    out.text = shown.text;
+    out.text = (is_from_member ? texts.line("mail.origin.member") + " " : "") + shown.text;
   }
   return out;
 }

@@ -134,7 +134,7 @@ void add_buying_actions(html& out, const page_visit& visit, const listing::view&
 }
 
 void add_facts(html& out, const page_visit& visit, const listing::view& listing,
-               const std::vector<filled_field>& fields) {
+               const user::public_profile& seller, const std::vector<filled_field>& fields) {
   auto& texts = visit.texts;
   const auto& details = listing.details;
   const auto add_fact = [&](std::string_view name, const auto& value) {
@@ -145,8 +145,9 @@ void add_facts(html& out, const page_visit& visit, const listing::view& listing,
   add_fact(texts.text("listing.condition"), texts.text("conditions.", details.condition));
   add_fact(
       texts.text("listing.seller"),
-      make_html(R"(<a href="{}">{}</a>{})", visit.link(person_page_path(listing.seller_id)),
-                listing.seller.display_name, page_parts::rating_of(visit, listing.seller.rating)));
+      make_html(R"(<a href="{}">{}</a>{}{})", visit.link(person_page_path(listing.seller_id)),
+                listing.seller.display_name, page_parts::rating_of(visit, listing.seller.rating),
+                page_parts::person_mark(visit, seller)));
   if (details.location && !details.location->place.value.empty())
     add_fact(texts.text("place.name"), details.location->place.value);
   if (listing.published_at)
@@ -167,7 +168,7 @@ html listing_main(const page_visit& visit, const listing::view& listing,
   out.add("{}", page_parts::seller_note(visit, seller, !listing.classified));
   if (!listing.is_unavailable)
     (listing.classified ? add_contact_actions : add_buying_actions)(out, visit, listing);
-  add_facts(out, visit, listing, fields);
+  add_facts(out, visit, listing, seller, fields);
   if (!details.description.value.empty())
     out.add(R"(<p class="description">{}</p>)", details.description.value);
   out.add("{}{}<p>{}</p></div></article></main>", page_parts::product_safety(visit, details),
@@ -210,12 +211,11 @@ page_result write_listing_page(const page_visit& visit, std::string_view name) {
   CO_TRY(response, co_await get_as_visitor(visit, "/v1/listings/" + std::string{name}));
   const auto& listing = body_as<listing::view>(response);
   document_ptr seller;
-  if (visit.settings.duties().seller_kinds.on) {
-    const auto path = "/v1/users/" + to_text(listing.seller_id);
-    auto found = co_await get_as_visitor(visit, path);
-    if (found) seller = *std::move(found);
-    else if (found.problem().code != code::not_found) co_return std::move(found).problem();
-  }
+  const auto path = "/v1/users/" + to_text(listing.seller_id);
+  auto found = co_await get_as_visitor(visit, path);
+  if (found) seller = *std::move(found);
+  else if (visit.settings.duties().seller_kinds.on && found.problem().code != code::not_found)
+    co_return std::move(found).problem();
   auto page = page_of_listing(
       visit, listing, seller ? body_as<user::public_profile>(seller) : user::public_profile{});
   write_json_member(page.data, "listing", response);

@@ -27,6 +27,7 @@ html person_header(const page_visit& visit, const user::public_profile& person) 
                     : make_html("{}", from_icu(initial.toUpper(icu::Locale::getRoot()))),
       person.display_name,
       texts.text("person.since", {{"date", texts.month_and_year(person.created_at)}}));
+  out.add("{}", page_parts::person_mark(visit, person));
   html marks;
   const auto add_mark = [&](std::string_view text_key) {
     marks.add("<span>{}{}</span>", shop_icon("check"), texts.text(text_key));

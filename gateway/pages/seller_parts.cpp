@@ -1,5 +1,6 @@
 #include "gateway/pages/seller_parts.hpp"
 
+#include "actors/accounts/trust.hpp"
 #include "gateway/messages/message_values.hpp"
 #include "gateway/pages/shop_build.hpp"
 
@@ -25,6 +26,16 @@ std::string postal_lines(const user::address& at, const std::string& language) {
 }
 
 }  // namespace
+
+html person_mark(const page_visit& visit, const user::public_profile& person) {
+  if (person.is_staff)
+    return make_html(R"(<span class="mark official">{}{}</span>)", shop_icon("shield"),
+                     visit.texts.text("safety.staff"));
+  if (!person.is_newcomer) return {};
+  const bool is_recent = visit.loop.shared.now() - person.created_at < trusted_age;
+  return make_html(R"(<span class="mark">{}</span>)",
+                   visit.texts.text(is_recent ? "safety.newThisWeek" : "safety.newcomer"));
+}
 
 html seller_note(const page_visit& visit, const user::public_profile& seller, bool has_returns) {
   const auto& duty = visit.settings.duties().seller_kinds;

@@ -7,6 +7,9 @@
 
 namespace resalehub::page_parts {
 
+/// Marks staff and newcomers, as `PersonMark` in web/src/community/marks.tsx does.
+html person_mark(const page_visit& visit, const user::public_profile& person);
+
 /// These two return nothing unless the market asks for the kinds of sellers.
 html seller_note(const page_visit& visit, const user::public_profile& seller, bool has_returns);
 html business_facts(const page_visit& visit, const user::public_profile& seller);

@@ -21,7 +21,7 @@ constexpr std::chrono::seconds sms_validity = std::chrono::hours{4};
 message_priority priority_of(const messaging::outgoing_message& message) {
   if (message.notices.size() + message.unlisted > 1) return message_priority::bulk;
   const auto& name = message.notices.at(0).name;
-  if (name.starts_with("code.")) return message_priority::code;
+  if (name.starts_with("code.") || name == "contact.verify") return message_priority::code;
   // One listing can cause these for many people.
   const auto* rule = find_notification_rule(name);
   const bool is_bulk = rule != nullptr && (rule->topic == "wishlist" || rule->topic == "searches");

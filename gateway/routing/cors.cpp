@@ -7,7 +7,7 @@ namespace {
 
 constexpr std::string_view allowed_request_headers =
     "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Last-Event-ID, "
-    "Link-Secret, Min-Commit-Token, traceparent";
+    "Link-Secret, Min-Commit-Token, traceparent, Altcha";
 constexpr std::string_view exposed_headers =
     "ETag, Idempotent-Replayed, Link, RateLimit, RateLimit-Policy, Request-Id, Retry-After, "
     "Commit-Token, Data-Age-Ms, Restore-Id, traceparent";

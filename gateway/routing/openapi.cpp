@@ -120,6 +120,11 @@ std::string parameters_of(const route& row, const api_resource& group) {
         out, R"({"in":"header","name":"Min-Commit-Token","description":)"
              R"("The header Commit-Token of the response to a change. The results then include )"
              R"(that change.","schema":{"type":"string"}})");
+  if (std::ranges::count(row.problems, code::work_required) > 0)
+    append_comma_separated(
+        out, R"({"in":"header","name":"Altcha","description":)"
+             R"("After `work_required`: the solved challenge of `/v1/challenge`, as the base64 )"
+             R"(payload of ALTCHA.","schema":{"type":"string"}})");
   if (row.supports_if_none_match)
     append_comma_separated(
         out, R"({"in":"header","name":"If-None-Match","description":)"

@@ -141,6 +141,7 @@ std::optional<problem> parse_json_body(request_context& context) {
   }
   TRY(parsed, type->read(body));
   context.parsed_body = std::move(parsed);
+  if (context.row.check_body != nullptr) TRY_VOID(context.row.check_body(context));
   if (context.row.key == idempotency_key_rule::required)
     context.fingerprint =
         body_fingerprint_of(context.services().keys.fingerprint,

@@ -157,6 +157,8 @@ struct route {
   bool is_routine = false;
   /// The route is refused until the cluster has this data format (base/data_format.hpp).
   std::uint32_t since_format = 0;
+  /// A further check of the parsed body, before the handler.
+  std::optional<problem> (*check_body)(const request_context&) = nullptr;
 
   /// Such a route sends its requests as `staff_caller`, not as the signed-in user.
   bool is_for_staff() const { return caller >= access::staff; }

@@ -4,6 +4,7 @@ mod colour;
 mod container;
 mod decode;
 mod memory;
+mod qr_code;
 mod scale;
 
 use std::ffi::c_void;
@@ -63,6 +64,7 @@ pub struct Job {
 pub struct Facts {
     perceptual_hash: u64,
     is_transparent: bool,
+    has_qr_code: bool,
 }
 
 /// Returns the picture upright, in sRGB, and less than twice as large as `widest` needs it. It is
@@ -126,14 +128,17 @@ fn add_sizes(mut picture: RgbaImage, widths: &[u32], job: &Job) -> Result<Facts,
     }
     let extent = scale::extent(picture.dimensions());
     let too_narrow = widths.iter().filter(|&&width| width < extent).count();
+    let mut has_qr_code = false;
     for mut width in widths.iter().copied().take(too_narrow + 1).rev() {
         picture = scale::shrink(picture, width);
         while !offer(&picture, is_transparent, job)? {
             width = width * 3 / 4;
             picture = scale::shrink(picture, width);
         }
+        // A small code needs a large size, and a grainy one a small size.
+        has_qr_code = has_qr_code || qr_code::is_in(&picture);
     }
-    Ok(Facts { perceptual_hash: perceptual_hash(&picture), is_transparent })
+    Ok(Facts { perceptual_hash: perceptual_hash(&picture), is_transparent, has_qr_code })
 }
 
 /// # Safety

@@ -29,6 +29,8 @@ resalehub_test(gateway
   api/shared/message_checks_test.cpp
   api/shared/message_renderer_test.cpp
   api/shared/message_texts_test.cpp
+  api/shared/danger_signs_test.cpp
+  api/shared/reserved_names_test.cpp
   api/staff/access_test.cpp
   api/staff/moderation_test.cpp
   api/trade/buying_test.cpp
@@ -47,6 +49,7 @@ resalehub_test(gateway
   ../support/gateway_fixture.cpp
   ../support/in_memory_entities.cpp
 )
+target_compile_definitions(gateway_test PRIVATE RESALEHUB_TESTS="${CMAKE_SOURCE_DIR}/tests")
 
 resalehub_test(providers
   providers/http_client_test.cpp

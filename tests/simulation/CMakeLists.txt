@@ -226,11 +226,13 @@ target_link_libraries(resalehub_market_kit PUBLIC resalehub_kit resalehub_gatewa
 target_compile_definitions(resalehub_market_kit PRIVATE RESALEHUB_DIAGRAMS="${CMAKE_BINARY_DIR}/stories")
 add_executable(stories_test
   stories/market_faults_test.cpp
+  stories/hoarding_test.cpp
   stories/market_matrix_test.cpp
   stories/market_stories.cpp
   stories/purchase_test.cpp
   stories/request_budget_test.cpp
   stories/stale_reads_test.cpp
+  stories/strangers_test.cpp
 )
 target_link_libraries(stories_test PRIVATE resalehub_test_main resalehub_breakable_rules resalehub_market_kit)
 target_compile_definitions(stories_test PRIVATE RESALEHUB_DOCS="${CMAKE_SOURCE_DIR}/docs")

@@ -58,6 +58,7 @@ export const router = createBrowserRouter([
           { path: '/sign-in', ...publicPage(() => import('./accounts/sign_in')) },
           { path: '/sign-in/provider', ...publicPage(() => import('./accounts/sign_in_provider')) },
           { path: '/sign-in/reset', ...publicPage(() => import('./accounts/password_reset')) },
+          { path: '/verify-email/:id', ...page(() => import('./accounts/verify_email')) },
           { path: '/sign-up', ...publicPage(() => import('./accounts/sign_up')) },
           { path: '/account/second-factor', ...page(() => import('./accounts/second_factor_link')) },
           { path: '/support', ...publicPage(() => import('./staff/support')) },

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 import { allCurrencies } from '../src/market/currencies';
-import { digitsOf, formatCountdown, formatMoney, moneyForField, parseMoney } from '../src/texts/format';
+import { digitsOf, formatCountdown, formatMoney, formatWait, moneyForField, parseMoney } from '../src/texts/format';
 
 test.each([
   ['12.50', 1250],
@@ -61,4 +61,13 @@ test('a price sticker leaves out empty cents', () => {
 test('the countdown never goes below zero', () => {
   expect(formatCountdown(65_000)).toBe('1:05');
   expect(formatCountdown(-1)).toBe('0:00');
+});
+
+test.each([
+  [1, 'in 1 second'],
+  [682_000, 'in 12 minutes'],
+  [3_660_000, 'in 61 minutes'],
+  [86_000_000, 'in 24 hours'],
+])('a wait of %d ms is rounded up to "%s"', (ms, text) => {
+  expect(formatWait(ms)).toBe(text);
 });

@@ -4,6 +4,7 @@
 
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/picture_use.hpp"
+#include "actors/accounts/quota.hpp"
 #include "actors/accounts/staff_alert_rules.hpp"
 #include "actors/accounts/user/user_access_rules.hpp"
 #include "actors/accounts/user/user_adoption.hpp"
@@ -306,6 +307,12 @@ decision_result handle(const state& s, const merge_guest_cart& c, const context&
   return d;
 }
 
+decision_result handle(const state& s, const note_completed_order&, const context&) {
+  decision<event> d;
+  if (!s.has_completed_order) d.events.emplace_back(first_order_completed{});
+  return d;
+}
+
 decision_result handle(const state&, const count_review& c, const context&) {
   return decision<event>{.events = {review_counted{c}}};
 }
@@ -327,7 +334,7 @@ RESALEHUB_SENDERS(
          create_key, edit_key, rotate_key, revoke_key, set_identifier, remove_identifier,
          prove_identity, set_two_steps, add_passkey, remove_passkey, declare_kind, add_app,
          remove_app, prove_app_code, prove_passkey>{sent_by::person},
-    sent<alert>{sent_by::entity<dispute_id, approval_id> | sent_by::person},
+    sent<alert>{sent_by::entity<dispute_id, approval_id, quota::quota_id> | sent_by::person},
     sent<name_customer>{sent_by::entity<invoice_series_id>},
     sent<sign_up, open_session, refresh, use_ticket, note_key_use, reset_password, rehash_password,
          allow_enrolment, report_change>{sent_by::gateway},
@@ -339,6 +346,7 @@ RESALEHUB_SENDERS(
     sent<open_support_access, note_export>{sent_by::staff},
     sent<close_cart, check_standing>{sent_by::entity<checkout_id>},
     sent<merge_guest_cart, adopt_cart>{sent_by::entity<cart_id>},
+    sent<note_completed_order>{sent_by::entity<order_id>},
     sent<count_review>{sent_by::entity<review_id>},
     sent<moderation::verdict>{sent_by::entity<moderation::case_id>},
     sent<erase_person>{sent_by::self | sent_by::entity<deletion_id>},
@@ -428,6 +436,7 @@ void apply_event(state& s, const avatar_set& e) { s.avatar = e.image; }
 void apply_event(state& s, const address_saved& e) { s.addresses[e.id] = e.address; }
 void apply_event(state& s, const address_removed& e) { s.addresses.erase(e.id); }
 void apply_event(state& s, const review_counted& e) { s.reviews.add(e.review); }
+void apply_event(state& s, const first_order_completed&) { s.has_completed_order = true; }
 void apply_event(state& s, const seller_opened&) { s.is_seller = true; }
 void apply_event(state& s, const kind_declared& e) { s.declaration = e.declaration; }
 void apply_event(state& s, const cart_opened& e) { s.cart = e.cart_id; }
@@ -524,7 +533,8 @@ result<reply_value> ask(const state& s, const query& q, const context& ctx);
 
 RESALEHUB_ENTITY_KIND("user", .transitions = table.describe(),
                       .event_types = describe_events(user_events, dispute_alert_events,
-                                                     approval_alert_events, change_alert_events),
+                                                     approval_alert_events, change_alert_events,
+                                                     decline_alert_events),
                       .hidden = {"password_hash", "app_seed"},
                       .personal_data = personal_data_use::exported_view, .retention = &retention,
                       .indexes = {staff_list::rule,

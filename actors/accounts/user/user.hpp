@@ -190,11 +190,12 @@ struct state {
   moderation::standing name_standing = {};
   std::optional<seller_declaration> declaration = {};
   std::optional<user_id> merged_into = {};  ///< see `adopt_into`
+  since_format<8, bool> has_completed_order = {};
   static constexpr std::string_view packed_only_if_set[] = {"declaration", "merged_into"};
 };
 RESALEHUB_DESCRIBE(state, id, phase, profile, password_hash, is_seller, created_at, waiting,
                    sessions, sessions_started, devices, addresses, cart, version, avatar, sign_in,
-                   access, reviews, name_standing, declaration, merged_into)
+                   access, reviews, name_standing, declaration, has_completed_order, merged_into)
 /// Defined in actors/office/totals.cpp.
 void add_figures(const state& s, figure_list& figures);
 
@@ -415,6 +416,7 @@ struct review_counted {
   count_review review;
 };
 struct seller_opened {};
+struct first_order_completed {};
 struct kind_declared {
   seller_declaration declaration;
 };
@@ -445,7 +447,7 @@ using event = boost::mp11::mp_push_front<
     seller_opened, cart_opened, cart_closed, edited, password_changed, address_saved,
     address_removed, avatar_set, roles_set, standing_set, key_saved, key_revoked, key_used,
     review_counted, anonymized, name_moderated, alerted, kind_declared, adopted, adoption_completed,
-    adopted_as_deleted, merged, seller_adopted>;
+    adopted_as_deleted, merged, seller_adopted, first_order_completed>;
 RESALEHUB_DESCRIBE(adopted, id, account, waiting, first_version)
 RESALEHUB_DESCRIBE(adopted_as_deleted, id)
 RESALEHUB_DESCRIBE(merged, into)
@@ -526,6 +528,8 @@ struct public_profile {
   std::optional<picture_id> avatar = {};
   user::verification verification = {};
   std::optional<user::seller_declaration> seller_declaration = {};
+  bool is_newcomer = false;
+  bool is_staff = false;
 };
 struct session_view {
   std::string id;
@@ -601,7 +605,7 @@ RESALEHUB_DESCRIBE(adoption_status, phase, merged_into, is_email_verified, is_se
 RESALEHUB_DESCRIBE(view, id, profile, capabilities, status, created_at, version, allowed_actions,
                    avatar, verification, privileges, display_name_status)
 RESALEHUB_DESCRIBE(public_profile, id, display_name, created_at, seller, avatar, verification,
-                   rating, buyer_rating, seller_declaration)
+                   rating, buyer_rating, seller_declaration, is_newcomer, is_staff)
 RESALEHUB_DESCRIBE(session_view, id, created_at, last_used_at, user_agent, current)
 RESALEHUB_DESCRIBE(session_list, data)
 RESALEHUB_DESCRIBE(address_view, id, address)
@@ -618,22 +622,23 @@ RESALEHUB_DESCRIBE(open_cart_response, cart_id, created)
 
 RESALEHUB_PROTOCOL(
     user_id, view,
-    command_list<
-        client_reply<view, edit, set_avatar, set_roles, set_standing, set_identifier,
-                     prove_identity>,
-        client_reply<seller_view, open_seller>, client_reply<address_view, save_address>,
-        client_reply<seller_declaration, declare_kind>, internal_reply<customer, name_customer>,
-        client_reply<passkey_view, add_passkey>, client_reply<key_summary, edit_key>,
-        internal_reply<session_grant, sign_up, open_session, refresh>,
-        internal_reply<key_grant, create_key, rotate_key, open_support_access>,
-        internal_reply<open_cart_response, open_cart>,
-        internal_reply<ended_sessions, change_password>,
-        no_reply<end_session, close_cart, receive_answer, use_ticket, remove_address,
-                 merge_guest_cart, revoke_key, note_key_use, count_review, erase_person,
-                 moderation::verdict, check_standing, remove_identifier, set_two_steps,
-                 remove_passkey, reset_password, rehash_password, note_export, alert, adopt,
-                 adopt_deleted, adopt_into, adopt_seller, adopt_cart, add_app, remove_app,
-                 prove_app_code, prove_passkey, reset_factors, allow_enrolment, report_change>>,
+    command_list<client_reply<view, edit, set_avatar, set_roles, set_standing, set_identifier,
+                              prove_identity>,
+                 client_reply<seller_view, open_seller>, client_reply<address_view, save_address>,
+                 client_reply<seller_declaration, declare_kind>,
+                 internal_reply<customer, name_customer>, client_reply<passkey_view, add_passkey>,
+                 client_reply<key_summary, edit_key>,
+                 internal_reply<session_grant, sign_up, open_session, refresh>,
+                 internal_reply<key_grant, create_key, rotate_key, open_support_access>,
+                 internal_reply<open_cart_response, open_cart>,
+                 internal_reply<ended_sessions, change_password>,
+                 no_reply<end_session, close_cart, receive_answer, use_ticket, remove_address,
+                          merge_guest_cart, revoke_key, note_key_use, count_review, erase_person,
+                          moderation::verdict, check_standing, remove_identifier, set_two_steps,
+                          remove_passkey, reset_password, rehash_password, note_export, alert,
+                          adopt, adopt_deleted, adopt_into, adopt_seller, adopt_cart, add_app,
+                          remove_app, prove_app_code, prove_passkey, reset_factors, allow_enrolment,
+                          report_change, note_completed_order>>,
     query_list<
         client_reply<view, read, read_as_staff>, client_reply<public_profile, read_public_profile>,
         client_reply<session_list, list_sessions>, client_reply<address_list, list_addresses>,

@@ -2,11 +2,14 @@
 
 #include "actors/accounts/departure_commands.hpp"
 #include "actors/accounts/owned_ids.hpp"
+#include "actors/accounts/quota.hpp"
+#include "actors/accounts/user/user_sign_in_rules.hpp"
 #include "actors/catalog/vacation.hpp"
 #include "actors/community/room_list.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/staff_list.hpp"
+#include "actors/market/active_settings.hpp"
 #include "actors/money/balance.hpp"
 #include "actors/money/payout_account.hpp"
 #include "actors/trade/cart.hpp"
@@ -22,10 +25,21 @@ problem staff_account_problem() {
   return {code::forbidden, "this is not possible for an account that has a role"};
 }
 
-send report_standing(const state& s, const entity_id& receiver, bool restricted) {
+send report_standing(const state& s, const entity_id& receiver, bool restricted,
+                     since_format<8, fraud_measure> fraud = {}) {
   return send_to_one_of<balance_id, room_list::room_list_id, vacation::vacation_id, cart_id,
-                        payout_account_id>(
-      receiver, standing_notice{.user = s.id, .number = s.version, .is_restricted = restricted});
+                        payout_account_id, quota::quota_id>(
+      receiver, standing_notice{.user = s.id,
+                                .number = s.version,
+                                .is_restricted = restricted,
+                                .fraud = fraud});
+}
+
+since_format<8, fraud_measure> fraud_measure_of(const set_standing& c, const context& ctx) {
+  if (c.standing == account_standing::good || c.reason != restriction_reason::fraud ||
+      ctx.format < strangers_format)
+    return {};
+  return ctx.settings && ctx.settings->safeguards().on ? fraud_measure::hide : fraud_measure::warn;
 }
 
 /// A case does not lift a ban, and an appeal lifts only the restriction that it is about.
@@ -82,7 +96,19 @@ bool is_change_of_access(const event& e) {
 
 }  // namespace
 
-void spread_standing(const state& s, bool restricted, std::vector<effect>& effects) {
+/// A review also proves an order, because imported and older orders have not been noted.
+trust_level trust_of(const state& s, instant now) {
+  const std::array marks{
+      now - s.created_at >= trusted_age, verification_of(s.sign_in).email_verified,
+      s.has_completed_order || rating_of(s.reviews.as_seller) || rating_of(s.reviews.as_buyer)};
+  const auto earned = std::ranges::count(marks, true);
+  if (earned == 3 || !s.access.privileges.roles.empty()) return trust_level::regular;
+  return earned == 2 && now - s.created_at >= std::chrono::days{1} ? trust_level::member
+                                                                   : trust_level::newcomer;
+}
+
+void spread_standing(const state& s, bool restricted, std::vector<effect>& effects,
+                     since_format<8, fraud_measure> fraud) {
   std::vector<entity_id> receivers;
   for (const auto kind :
        {balance_id::kind, room_list::room_list_id::kind, vacation::vacation_id::kind})
@@ -90,7 +116,7 @@ void spread_standing(const state& s, bool restricted, std::vector<effect>& effec
   if (s.cart) receivers.emplace_back(*s.cart);
   if (s.is_seller) receivers.emplace_back(payout_account_id{s.id.slot, s.id.unique});
   for (const auto& receiver : receivers)
-    effects.emplace_back(report_standing(s, receiver, restricted));
+    effects.emplace_back(report_standing(s, receiver, restricted, fraud));
 }
 
 // -- decide: staff --------------------------------------------------------------------------------
@@ -115,7 +141,10 @@ result<decision<event>> handle(const state& s, const set_standing& c, const cont
   if (c.statement && c.standing != account_standing::good)
     e.restriction_id = restriction::impose(s.id, *c.statement, ctx, d.effects);
   d.events.emplace_back(e);
-  spread_standing(s, c.standing != account_standing::good, d.effects);
+  spread_standing(s, c.standing != account_standing::good, d.effects, fraud_measure_of(c, ctx));
+  if (ctx.format >= quota::take_lease::since_format)
+    d.effects.emplace_back(
+        report_standing(s, quota::of_buyer(s.id), c.standing != account_standing::good));
   d.effects.emplace_back(departure::report(s.id, {.number = s.version, .standing = c.standing}));
   return d;
 }
@@ -228,7 +257,7 @@ result<reply_value> answer_query(const state& s, const read_session& q, const co
   if (!ctx.is_from(sent_by::gateway | sent_by::self)) return entity_not_found();
   session_validity out{.alive = false,
                        .generation = 0,
-                       .rights = {.is_suspended = is_restricted(s)}};
+                       .rights = {.is_suspended = is_restricted(s), .trust = trust_of(s, ctx.now)}};
   if (const auto own = s.sessions.find(q.session); own != s.sessions.end()) {
     out.alive = true;
     out.generation = own->second.generation;

@@ -6,7 +6,9 @@
 namespace resalehub::user {
 
 /// Reports the standing to the account's entities that keep a copy of it.
-void spread_standing(const state& s, bool restricted, std::vector<effect>& effects);
+void spread_standing(const state& s, bool restricted, std::vector<effect>& effects,
+                     since_format<8, fraud_measure> fraud = {});
+trust_level trust_of(const state& s, instant now);
 
 result<decision<event>> handle(const state& s, const set_roles& c, const context& ctx);
 result<decision<event>> handle(const state& s, const set_standing& c, const context& ctx);

@@ -42,7 +42,7 @@ result<reply_value> answer_query(const state& s, const read_seller_status&, cons
   if (!ctx.is_from(sent_by::gateway | sent_by::self)) return entity_not_found();
   return reply_value{seller_status{s.id, s.is_seller}};
 }
-result<reply_value> answer_query(const state& s, const read_public_profile&, const context&) {
+result<reply_value> answer_query(const state& s, const read_public_profile&, const context& ctx) {
   const public_profile known{.id = s.id,
                              .display_name = public_name(s),
                              .created_at = s.created_at,
@@ -51,7 +51,9 @@ result<reply_value> answer_query(const state& s, const read_public_profile&, con
                              .buyer_rating = rating_of(s.reviews.as_buyer),
                              .avatar = s.avatar,
                              .verification = verification_of(s.sign_in),
-                             .seller_declaration = s.declaration};
+                             .seller_declaration = s.declaration,
+                             .is_newcomer = trust_of(s, ctx.now) == trust_level::newcomer,
+                             .is_staff = !s.access.privileges.roles.empty()};
   return reply_value{known};
 }
 result<reply_value> answer_query(const state& s, const list_sessions& q, const context& ctx) {

@@ -464,6 +464,7 @@ void entity_host::answer_deferred_request(const entity_response& response,
   if (const auto* why = std::get_if<problem>(&reply.content)) {
     record.refused = *why;
     respond_after_commit(number, *entry, *why);
+    if (why->code == code::rate_limited) return;  // a retry after the pause is decided anew
   } else {
     record.given = {.bytes = std::get<reply_bytes>(reply.content).bytes,
                     .created = reply.created,

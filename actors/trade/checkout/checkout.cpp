@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/accounts/quota.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/row_key.hpp"
@@ -137,6 +138,8 @@ result<std::vector<sale_line>> sale_lines_of(const start& c, const context& ctx)
 void freeze_safeguards(purchase& contents, const start& c, const context& ctx) {
   const auto* guards = market::safeguards_in(ctx);
   if (guards == nullptr) return;
+  contents.quota = c.quota;
+  if (contents.quota) contents.quota->pieces = count_pieces(c);
   contents.terms.holds_until_completed = true;
   contents.terms.safeguards =
       order::frozen_safeguards{.postage_without_fee = guards->postage_without_fee.value,
@@ -331,6 +334,8 @@ decision_result handle(const state& s, const give_way& c, const context& ctx) {
     return problem{code::invalid_transition, "a later checkout has reserved this"};
   if (s.phase == phase::open || s.phase == phase::cancelled || s.phase == phase::expired)
     return decision<event>{};
+  if (c.spares_payment && (s.payment_method || s.phase == phase::awaiting_payment))
+    return problem{code::invalid_transition, "this checkout is being paid"};
   return handle(s, cancel{}, ctx);
 }
 
@@ -364,7 +369,7 @@ bool may_send_checkout_command(const state& s, const Command& c, const entity_id
 }  // namespace
 
 RESALEHUB_SENDERS(sent<start, update, reserve, extend, complete, cancel>{sent_by::person},
-                  sent<give_way>{sent_by::entity<checkout_id>},
+                  sent<give_way>{sent_by::entity<checkout_id, quota::quota_id>},
                   sent<report_cancelled>{sent_by::entity<order_id>},
                   sent<report_payment>{sent_by::entity<payment_id>},
                   sent<expire_reservation, retry_step, receive_answer>{sent_by::self},
@@ -419,6 +424,7 @@ void apply_event(state& s, const reserving_started& e) {
   s.reserving_since = e.at;
   s.expires_at = e.expires_at;
   s.taken_over.clear();
+  if (s.lease) s.lease = lease_state{.number = s.lease->number};
   s.payment_method = e.payment_method;
   ++s.round;
   ++s.last_hold;
@@ -451,11 +457,32 @@ void apply_event(state& s, const reserved&) {
   s.phase = phase::reserved;
   if (!s.payment_method) s.waiting.reset();
 }
+void set_first_payment_step(state& s) {
+  const auto first = s.purchase.cart ? step_kind::claim_cart : step_kind::charge;
+  s.pending_steps = {{.kind = first, .attempt = s.attempt}};
+}
 void enter_awaiting_payment(state& s) {
   s.phase = phase::awaiting_payment;
   ++s.attempt;
-  const auto first = s.purchase.cart ? step_kind::claim_cart : step_kind::charge;
-  s.pending_steps = {{.kind = first, .attempt = s.attempt}};
+  set_first_payment_step(s);
+}
+void apply_event(state& s, const lease_asked& e) {
+  if (!s.lease) s.lease.emplace();
+  if (e.kind == step_kind::network_lease) s.lease->has_asked_network = true;
+  if (e.rival) s.lease->replaced.push_back(*e.rival);
+  s.pending_steps = {{.kind = e.kind, .attempt = ++s.lease->number}};
+}
+void apply_event(state& s, const lease_granted& e) {
+  if (s.lease) s.lease->may_pay = e.may_pay;
+  s.pending_steps.clear();
+  if (s.phase == phase::awaiting_payment) set_first_payment_step(s);
+  if (s.phase != phase::reserving) return;
+  for (const auto& [line, hold] : s.holds)
+    s.pending_steps.insert(s.make_step_for_line(step_kind::hold, line));
+}
+void apply_event(state& s, const lease_refused& e) { s.refusal = e.why; }
+void apply_event(state& s, const decline_counted&) {
+  if (s.lease) ++s.lease->declines;
 }
 void apply_event(state& s, const payment_started& e) {
   s.waiting = e.waiting;
@@ -463,7 +490,10 @@ void apply_event(state& s, const payment_started& e) {
   s.decline_code.reset();
   enter_awaiting_payment(s);
 }
-void apply_event(state& s, const charge_started& e) { s.charge = active_payment{.id = e.id}; }
+void apply_event(state& s, const charge_started& e) {
+  s.charge = active_payment{.id = e.id};
+  if (s.lease) s.lease->may_pay = false;
+}
 void apply_event(state& s, const payment_resumed&) {
   s.charge->is_resumed = true;
   if (s.phase == phase::reserved) enter_awaiting_payment(s);

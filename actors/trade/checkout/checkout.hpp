@@ -11,6 +11,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/accounts/trust.hpp"
 #include "actors/catalog/listing/listing.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
@@ -87,16 +88,21 @@ enum class step_kind {
   close_cart,   ///< report to the account of the buyer that the cart is empty
   take_over,    ///< have another checkout of the buyer release the stock of a line
   check_buyer,  ///< without a cart: make sure that the buyer is not suspended or banned
+  lease,  ///< have the buyer's quota admit the reservation or a payment; replaces `check_buyer`
+  network_lease,  ///< have the quota of the network address admit the reservation
+  replace_rival,  ///< cancel an earlier checkout of the same goods, which fills the buyer's quota
 };
 BOOST_DESCRIBE_ENUM(step_kind, hold, release, claim_cart, charge, cancel_charge, complete_cart,
-                    place_order, close_cart, take_over, check_buyer)
+                    place_order, close_cart, take_over, check_buyer, lease, network_lease,
+                    replace_rival)
 
 /// One action of the saga at another entity. The encoded step is the tag of the delivery, so that
 /// the answer can be matched to its step. The payment answers with `report_payment` instead.
 struct step {
   step_kind kind;
   /// The number of the line's `hold` in `state::holds` for hold, release and take_over;
-  /// the value of `state::attempt` for claim_cart, check_buyer, charge and cancel_charge.
+  /// the value of `state::attempt` for claim_cart, check_buyer, charge and cancel_charge;
+  /// the value of `lease_state::number` for lease, network_lease and replace_rival.
   std::uint32_t attempt = 0;
   /// Number of the line (hold, release, take_over) or of the order (place_order).
   std::uint32_t number = 0;
@@ -141,6 +147,26 @@ struct seller_order {
 };
 RESALEHUB_DESCRIBE(seller_order, order_id, seller)
 
+/// The facts by which the quotas limit a checkout (checkout_leases.cpp).
+struct quota_facts {
+  personal<std::uint64_t> network = 0;  ///< keyed hash of the buyer's network address
+  trust_level trust = trust_level::newcomer;
+  std::int64_t declines_max = 0;  ///< in a day; 0: no limit
+  std::int64_t pieces = 0;        ///< the checkout counts them itself
+  static constexpr std::string_view packed_only_if_set[] = {"trust", "declines_max"};
+};
+RESALEHUB_DESCRIBE(quota_facts, network, trust, declines_max, pieces)
+
+/// The leases of the latest reservation.
+struct lease_state {
+  std::uint32_t number = 0;  ///< of the latest step for a lease, in any reservation
+  bool may_pay = false;      ///< the buyer's quota has admitted the next payment
+  bool has_asked_network = false;
+  std::int64_t declines = 0;
+  std::vector<checkout_id> replaced = {};
+};
+RESALEHUB_DESCRIBE(lease_state, number, may_pay, has_asked_network, declines, replaced)
+
 /// The contents of the purchase. Only the address and the shipments, and with them the
 /// total, change after the start, and never during a payment.
 struct purchase {
@@ -158,9 +184,10 @@ struct purchase {
   std::optional<user::address> address = {};
   order::terms terms = {};
   std::optional<std::string> email_key = {};  ///< see `start::email_key`
+  since_format<8, quota_facts> quota = {};    ///< set if it was started with the safeguards on
 };
 RESALEHUB_DESCRIBE_GROUP(purchase, buyer, creation_request, cart, lines, total, started_at, offer,
-                         coupons, line_shipping, shipments, address, terms, email_key)
+                         coupons, line_shipping, shipments, address, terms, email_key, quota)
 
 pricing::purchase_price price_of(const purchase& contents);
 
@@ -215,6 +242,7 @@ struct state {
   /// The latest payment that will not pay for this checkout. Its money may still arrive.
   std::optional<payment_id> dropped_payment;
   bool is_imported = false;  ///< it has ended in an earlier market
+  since_format<8, lease_state> lease = {};
   static constexpr std::string_view packed_only_if_set[] = {
       "email_key",    "cancelled_orders", "is_payment_clearing",
       "decline_code", "dropped_payment",  "is_imported"};
@@ -228,7 +256,7 @@ RESALEHUB_DESCRIBE(state, id, purchase, phase, release_target, held_lines, pendi
                    last_hold, holds, attempt, reserving_since, expires_at, taken_over,
                    payment_method, waiting, cancelling, refusal, charge, group, orders, captured_at,
                    version, cancelled_orders, is_payment_clearing, decline_code, dropped_payment,
-                   is_imported)
+                   is_imported, lease)
 
 // -- commands of the buyer: the reply is the view -------------------------------------------------
 
@@ -261,6 +289,7 @@ struct start {
   std::optional<completion> complete = {};
   bundle_discount::by_seller discounts = {};  ///< not for an offer, whose prices are agreed
   bool sells_labels = false;                  ///< the market has a carrier
+  since_format<8, quota_facts> quota = {};
 };
 struct update {
   update_body body;
@@ -304,10 +333,11 @@ RESALEHUB_DESCRIBE(adopt, past, first_version)
 
 /// Sent by another checkout of the same buyer that needs the reserved stock. Cancels this checkout.
 /// The reply follows when the stock is released, and is ignored. Refused if this checkout began to
-/// reserve later: the buyer's latest reservation counts.
+/// reserve later: the buyer's latest reservation counts. The buyer's quota sends it after a ban.
 struct give_way {
   user_id buyer;
   instant reserving_since;
+  since_format<8, bool> spares_payment = {};  ///< refuse if the buyer is paying this checkout
 };
 
 /// Sent by an order with a discount that has ended before its items were sent.
@@ -324,12 +354,12 @@ struct retry_step {
 RESALEHUB_DESCRIBE(wanted_line, listing, quantity, buyer_price, offer_fees, seller_terms)
 RESALEHUB_DESCRIBE(completion, payment_method, reservation_ms, expected_total)
 RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms, email_key, delivery, complete,
-                   discounts, sells_labels)
+                   discounts, sells_labels, quota)
 RESALEHUB_DESCRIBE(update, body, sells_labels)
 RESALEHUB_DESCRIBE(extend, reservation_ms)
 RESALEHUB_DESCRIBE(reserve, reservation_ms)
 RESALEHUB_DESCRIBE(complete, payment_method, reservation_ms, needs_payment)
-RESALEHUB_DESCRIBE(give_way, buyer, reserving_since)
+RESALEHUB_DESCRIBE(give_way, buyer, reserving_since, spares_payment)
 RESALEHUB_DESCRIBE(expire_reservation, round)
 RESALEHUB_DESCRIBE(retry_step, step)
 
@@ -371,6 +401,19 @@ struct take_over_started {
 struct take_over_finished {
   std::uint32_t line;
 };
+/// The steps of the phase wait until this step for a lease is answered.
+struct lease_asked {
+  step_kind kind;
+  std::optional<checkout_id> rival = {};  ///< for `replace_rival`
+  static constexpr std::string_view packed_only_if_set[] = {"rival"};
+};
+struct lease_granted {
+  bool may_pay;
+};
+struct lease_refused {
+  problem why;
+};
+struct decline_counted {};
 struct reserved {};
 struct payment_started {
   deferred_request waiting;
@@ -442,13 +485,18 @@ struct adopted_open {  ///< The checkout has begun in an earlier market, and goe
   checkout::purchase purchase;
   std::uint64_t first_version = 0;
 };
-using event = std::variant<
-    started, updated, extended, reserving_started, line_held, line_refused, take_over_started,
-    take_over_finished, reserved, payment_started, cart_claimed, buyer_check_started, buyer_checked,
-    payment_refused, voiding_started, payment_captured, cancel_requested, releasing_started,
-    line_released, reopened, expired, cancelled, step_finished, step_refused, step_retried,
-    orphan_reservation_released, cart_emptied, completed, charge_started, payment_resumed,
-    payment_dropped, order_cancelled, clearing_started, decline_noted, adopted, adopted_open>;
+using event =
+    std::variant<started, updated, extended, reserving_started, line_held, line_refused,
+                 take_over_started, take_over_finished, reserved, payment_started, cart_claimed,
+                 buyer_check_started, buyer_checked, payment_refused, voiding_started,
+                 payment_captured, cancel_requested, releasing_started, line_released, reopened,
+                 expired, cancelled, step_finished, step_refused, step_retried,
+                 orphan_reservation_released, cart_emptied, completed, charge_started,
+                 payment_resumed, payment_dropped, order_cancelled, clearing_started, decline_noted,
+                 adopted, adopted_open, lease_asked, lease_granted, lease_refused, decline_counted>;
+RESALEHUB_DESCRIBE(lease_asked, kind, rival)
+RESALEHUB_DESCRIBE(lease_granted, may_pay)
+RESALEHUB_DESCRIBE(lease_refused, why)
 RESALEHUB_DESCRIBE(adopted, id, past, first_version)
 RESALEHUB_DESCRIBE(adopted_open, id, purchase, first_version)
 RESALEHUB_DESCRIBE(started, id, purchase)

@@ -35,8 +35,6 @@ problem payment_pending_problem() {
 
 namespace {
 
-constexpr const char* hold_timer = "hold";
-
 std::string retry_timer_name(const step& which) {
   return "retry/" + std::string{name_of(which.kind)} + '/' + std::to_string(which.attempt) + '/' +
          std::to_string(which.number);
@@ -163,6 +161,9 @@ effect make_step_effect(const state& s, const context& ctx, const step& which) {
     case step_kind::claim_cart:
       return to_cart(cart::claim{.attempt = which.attempt, .wanted = bought_lines(s)});
     case step_kind::check_buyer: return send_to(s.purchase.buyer, user::check_standing{}, tag);
+    case step_kind::lease:
+    case step_kind::network_lease:
+    case step_kind::replace_rival: return make_lease_effect(s, ctx, which);
     case step_kind::complete_cart: return to_cart(cart::complete{bought_lines(s)});
     case step_kind::charge: return send_to(s.charge->id, make_charge_command(s));
     case step_kind::cancel_charge: return send_to(s.charge->id, payment::cancel{});
@@ -231,23 +232,30 @@ void saga::reserve(const deferred_request& asked, milliseconds reservation_ms,
                               .payment_method = std::move(payment_method)});
   // This timer ends the reservation in any case. If a listing never answers, it releases the stock
   // of the others.
-  add_effect(
-      set_timer_at<command>(hold_timer, *current_.expires_at, expire_reservation{current_.round}));
+  set_hold_timer(ctx_.now + network_lease_delay);
+  if (needs_leases()) return ask_for_lease(step_kind::lease);
   send_pending_steps();
 }
 
 void saga::extend_reservation(instant expires_at) {
   add_event(extended{expires_at});
-  add_effect(set_timer_at<command>(hold_timer, expires_at, expire_reservation{current_.round}));
+  set_hold_timer(current_.reserving_since + network_lease_delay);
 }
 
 /// Claims the cart, then charges the buyer. A cart refuses a banned buyer; without one, the account
-/// is asked. The events set the first step.
+/// is asked, or the quota that has its standing. The events set the first step.
 void saga::pay(const deferred_request& asked, const std::string& payment_method) {
   drop_payment();
   change_phase(payment_started{.waiting = asked, .payment_method = payment_method});
+  if (needs_leases() && current_.lease && current_.lease->may_pay) return send_first_payment_step();
+  if (needs_leases()) return ask_for_lease(step_kind::lease);
   if (!current_.purchase.cart) add_event(buyer_check_started{});
   send_pending_steps();
+}
+
+void saga::send_first_payment_step() {
+  if (current_.purchase.cart) send_pending_steps();
+  else charge_buyer();
 }
 
 /// Sends the pending charge. A purchase that costs nothing needs none and is paid at once.
@@ -276,6 +284,9 @@ void saga::handle(const receive_answer& c) {
     case step_kind::take_over: return on_take_over_answer(done);
     case step_kind::claim_cart: return on_claim_cart_answer(c);
     case step_kind::check_buyer: return on_check_buyer_answer(c);
+    case step_kind::lease:
+    case step_kind::network_lease:
+    case step_kind::replace_rival: return on_lease_answer(done, c);
     case step_kind::charge:
     case step_kind::cancel_charge: return;
     case step_kind::complete_cart: return on_complete_cart_answer(done, c);
@@ -308,6 +319,8 @@ void saga::on_unexpected_answer(const step& done, const receive_answer& c) {
         (current_.phase == phase::awaiting_payment || current_.phase == phase::completing ||
          current_.phase == phase::completed);
     if (!is_needed) unclaim_cart(done.attempt);
+  } else if (done.kind == step_kind::lease || done.kind == step_kind::network_lease) {
+    end_unneeded_lease(done);
   }
 }
 
@@ -403,8 +416,10 @@ void saga::handle(const report_payment& c) {
   const bool is_awaited = current_.phase == phase::awaiting_payment;
   switch (c.outcome) {
     case payment_outcome::action_required:
-      if (is_awaited && !current_.charge->is_resumed)
-        refuse_payment(payment_authentication_problem(current_.charge->id));
+      if (!is_awaited || current_.charge->is_resumed) return;
+      refuse_payment(payment_authentication_problem(current_.charge->id));
+      // A full network address must leave the buyer time for the second step.
+      if (needs_leases()) set_hold_timer(ctx_.now + network_lease_delay);
       return;
     case payment_outcome::authorized: return resume_payment();
     case payment_outcome::captured: return on_payment_captured();
@@ -413,20 +428,20 @@ void saga::handle(const report_payment& c) {
       if (current_.is_payment_clearing) return;
       reply_to_deferred_requests(payment_pending_problem(), payment_pending_problem());
       add_event(clearing_started{});
+      renew_lease_for_clearing();
   }
 }
 
 void saga::on_payment_failed(const std::string& decline_code) {
   const bool was_clearing = current_.is_payment_clearing;
   add_event(payment_dropped{});
+  count_decline(decline_code);
   if (!current_.waiting && decline_code != "cancelled") add_event(decline_noted{decline_code});
   if (current_.phase == phase::voiding) return finish_voiding();
   if (current_.phase != phase::awaiting_payment) return;
   refuse_payment(payment_declined_problem(decline_code));
-  // The timer may have been ignored meanwhile.
-  if (was_clearing)
-    add_effect(set_timer_at<command>(hold_timer, std::max(*current_.expires_at, ctx_.now),
-                                     expire_reservation{current_.round}));
+  // The timer may have been ignored during the clearing.
+  if (was_clearing || needs_leases()) set_hold_timer(ctx_.now);
 }
 
 /// Claims the cart again and has the payment captured.
@@ -476,6 +491,7 @@ void saga::finish_reserving() {
 }
 
 void saga::finish_releasing() {
+  end_leases();
   switch (current_.release_target) {
     case release_target::open:
       reply_to_deferred_requests(*current_.refusal, reply_view{});
@@ -501,6 +517,7 @@ void saga::on_payment_captured() {
                                 .orders = plan_orders(current_),
                                 .at = ctx_.now});
   add_effect(cancel_timer{hold_timer});
+  end_leases();
   // The buyer does not wait for the listings: only this checkout can end its reservations, so they
   // cannot refuse, and the outbox delivers the commands in any case.
   for (const auto& [line, round] : current_.holds) {
@@ -548,6 +565,7 @@ void saga::unclaim_cart(std::uint32_t attempt) {
 void saga::handle(const expire_reservation& c) {
   if (c.round != current_.round) return;  // this timer belongs to an earlier reservation
   if (current_.is_payment_clearing) return;
+  if (current_.purchase.quota && ctx_.now < current_.expires_at) return ask_network_if_idle();
   const bool is_cancelled = current_.release_target == release_target::cancelled;
   if (current_.phase == phase::reserving)  // a listing has not answered in time
     release_reserved_stock(is_cancelled ? release_target::cancelled : release_target::expired);

@@ -1,5 +1,5 @@
 #pragma once
-/// The saga of a purchase. Included by checkout.cpp and checkout_saga.cpp only.
+/// The saga of a purchase. Included only by the sources of this folder.
 ///
 ///   open -> reserving -> reserved -> awaiting_payment -> completing -> completed
 ///
@@ -20,6 +20,9 @@
 /// attempt. Only the latest reservation can take over others, so two checkouts never wait for each
 /// other.
 ///
+/// With the safeguards, a reservation begins with a lease at the buyer's quota
+/// (checkout_leases.cpp).
+///
 /// Every phase that waits has its unanswered steps in `state::pending_steps`; the next phase begins
 /// when there are none. The node may stop after any commit: the runtime delivers the steps again.
 /// Late or repeated answers belong to steps that are not pending. They are ignored, unless they
@@ -35,6 +38,10 @@ namespace resalehub::checkout {
 
 /// The delay before the retry of a step that was refused but must succeed.
 inline constexpr milliseconds step_retry_delay{5000};
+
+/// A reservation that is unpaid for this long counts for its network address.
+inline constexpr milliseconds network_lease_delay = std::chrono::minutes{2};
+inline constexpr const char* hold_timer = "hold";
 
 inline constexpr auto table = make_state_machine<phase>({
     {phase::absent, action<start>, role::buyer, phase::open},
@@ -69,6 +76,11 @@ inline constexpr auto table = make_state_machine<phase>({
 problem reservation_expired_problem();
 problem checkout_completed_problem();
 problem payment_pending_problem();
+
+/// Returns the pieces that count against `unpaid_pieces`.
+std::int64_t count_pieces(const start& c);
+/// Returns the command of a step `lease`, `network_lease` or `replace_rival`.
+send make_lease_effect(const state& s, const context& ctx, const step& which);
 
 /// Builds one decision of a checkout. Each event is applied to `current_state()` as soon as it is
 /// added, so the following functions work with the new state.
@@ -124,6 +136,7 @@ class saga {
   void continue_if_all_answered();
   void finish_reserving();
   void finish_releasing();
+  void send_first_payment_step();
   void charge_buyer();
   void resume_payment();
   void finish_voiding();
@@ -134,6 +147,19 @@ class saga {
   void release_reserved_stock(release_target next);
   void unclaim_cart(std::uint32_t attempt);
   void retry_step_later(const step& refused, code why);
+
+  // -- checkout_leases.cpp ---
+  bool needs_leases() const;
+  void ask_for_lease(step_kind kind, std::optional<checkout_id> rival = {});
+  void on_lease_answer(const step& done, const receive_answer& c);
+  void on_lease_refused(problem why);
+  void end_unneeded_lease(const step& done);
+  void end_leases();
+  void renew_lease_for_clearing();
+  void count_decline(const std::string& decline_code);
+  /// Sets the timer for the end of the reservation, or for an earlier lease of the network address.
+  void set_hold_timer(instant network_lease_at);
+  void ask_network_if_idle();
 
   state current_;
   const context& ctx_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/accounts/picture_use.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/outage_rules.hpp"
 #include "actors/entity/refusals.hpp"
@@ -342,6 +343,16 @@ RESALEHUB_SENDERS(
     sent<remind, expire, receive_answer, ask_for_credit_again>{sent_by::self},
     sent<adopt>{sent_by::operator_})
 
+/// A free order earns no trust, because two accounts of one person could complete it at no cost.
+static void report_completion(const state& before, draft& d) {
+  const auto& sold = d.s.details;
+  if (before.phase == phase::completed || d.s.phase != phase::completed || sold.total.amount == 0 ||
+      d.ctx.format < note_completed_order::since_format)
+    return;
+  for (const auto& party : {sold.buyer, sold.seller})
+    d.add_effect(send_to(party, note_completed_order{}));
+}
+
 static result<decision<event>> decide_command(const state& s, const command& c,
                                               const context& ctx) {
   const auto who = sender_role(s, c, ctx);
@@ -373,6 +384,7 @@ static result<decision<event>> decide_command(const state& s, const command& c,
   update_labels(s, d);
   update_credit(s, d);
   report_consequences(s, d);
+  report_completion(s, d);
   add_effects_of_change(s, d.s, ctx, d.made.effects);
   return std::move(d.made);
 }

@@ -1,4 +1,4 @@
-// Routes that send one-time codes and act on them.
+// Routes that send one-time codes and act on them, and the link that verifies a new address.
 
 #include <boost/asio/steady_timer.hpp>
 
@@ -6,7 +6,10 @@
 #include "actors/accounts/one_time_code.hpp"
 #include "actors/accounts/quota.hpp"
 #include "actors/market/settings_copy.hpp"
+#include "base/log.hpp"
 #include "gateway/api/accounts/sign_in.hpp"
+#include "gateway/api/accounts/throwaway_domains.hpp"
+#include "gateway/api/shared/secret_link.hpp"
 #include "gateway/messages/message_renderer.hpp"
 #include "gateway/routing/authorization.hpp"
 #include "gateway/routing/fresh_proof.hpp"
@@ -35,6 +38,10 @@ struct reset_password_body {
   code_entry entry;
   new_password_text new_password;
 };
+struct verification_link_body {
+  signed_value_text secret;
+};
+RESALEHUB_DESCRIBE(verification_link_body, secret)
 RESALEHUB_DESCRIBE(code_request_body, purpose, channel, email, phone, locale)
 RESALEHUB_DESCRIBE(code_sent_view, otp_id, channel, expires_in)
 RESALEHUB_DESCRIBE(forgot_password_body, email)
@@ -134,6 +141,8 @@ handler_result request_code(request_context& context, const code_request_body& b
     request.session = context.caller->session;
   }
   CO_TRY(address, new_address_in(body, context.services().options.sign_in.admission));
+  if (body.purpose != code_purpose::change_phone)
+    CO_TRY_VOID(co_await check_not_throwaway(context, address));
   request.address = std::move(address);
   co_return co_await send_code(context, request, *account);
 }
@@ -170,6 +179,24 @@ handler_result verify_code(request_context& context, const code_entry& entry) {
   co_return co_await context.relay(context.user(), change);
 }
 
+/// The link needs a session, or its reader could verify an account that a stranger has made with
+/// the reader's address. It need not name the address, because every later one is verified.
+handler_result verify_by_link(request_context& context, const verification_link_body& body) {
+  const auto& shared = context.services();
+  const auto settings = shared.settings();
+  if (check_link_secret({shared.keys, settings->safeguards()}, context.user(), body.secret.value,
+                        shared.now()) != link_validity::valid)
+    co_return problem{code::forbidden, "This link has expired, or belongs to another account."};
+  CO_TRY(account, co_await fetch_credentials(context, context.user()));
+  // A used link must not give another fresh proof.
+  if (account.sign_in.is_email_verified) co_return no_content();
+  const user::prove_identity proof{.session = context.caller->session,
+                                   .epoch = account.sign_in.epoch,
+                                   .verifies_email = true};
+  CO_TRY_VOID(co_await context.call(context.user(), proof));
+  co_return no_content();
+}
+
 handler_result reset_forgotten_password(request_context& context, const reset_password_body& body) {
   const auto& shared = context.services();
   // Hashing comes first, so that a full queue or a weak password does not use up the code.
@@ -198,6 +225,32 @@ handler_result send_code_to_owner(const request_context& context, code_purpose p
   if (request.address.empty())
     co_return problem{code::not_verified, "The account has no verified phone number."};
   co_return co_await send_code(context, request, account);
+}
+
+task<void> send_verification_link(const request_context& context, const user_id& account,
+                                  const user::profile& profile) {
+  const auto& shared = context.services();
+  // A node of the format before has no template for this mail.
+  if (!shared.settings()->safeguards().on || shared.ports.entities.cluster_format() < 8) co_return;
+  // The mail counts among the codes for its address, although no `otp_id` can redeem it.
+  const auto recipient =
+      recipient_of(context, {.purpose = code_purpose::sign_up, .address = profile.email.value});
+  one_time_code::issue issue{.id = {recipient.slot, derive_ulid("verification", to_text(account))},
+                             .hash = 0};
+  issue.message = {.id = issue.id,
+                   .channel = messaging::channel::email,
+                   .to = profile.email.value,
+                   .locale = profile.locale.value_or("").value,
+                   .at = shared.now(),
+                   .notices = {{.name = "contact.verify",
+                                .values = packed(messaging::notice_values{}),
+                                .link = "/verify-email/" + to_text(account)}},
+                   .recipient = account};
+  auto request = context.gateway_request_to(recipient, issue);
+  request.id = derive_request_id("verification", to_text(account));
+  const auto sent = co_await context.call(std::move(request));
+  if (!sent)
+    log_event(log_level::warning, "verification_mail_failed", {{"reason", sent.problem().detail}});
 }
 
 task<result<code_request>> redeem_code(const request_context& context, const code_entry& entry,
@@ -233,7 +286,7 @@ std::vector<route> one_time_code_routes() {
        .handler = with_body<request_code>,
        .responses = {code_sent_response_spec()},
        .problems = {code::unauthenticated, code::not_verified, code::proof_required,
-                    code::signup_denied, code::otp_locked},
+                    code::signup_denied, code::otp_locked, code::email_domain_refused},
        .is_owner_only = true,
        .allows_suspended = true},
       {.at = {post, "/v1/auth/otp/verify"},
@@ -241,6 +294,15 @@ std::vector<route> one_time_code_routes() {
        .handler = with_body<verify_code>,
        .responses = {json_response_spec<user::view>()},
        .problems = {code::invalid_otp, code::otp_locked, code::already_exists},
+       .is_owner_only = true,
+       .allows_suspended = true},
+      {.at = {post, "/v1/auth/verify-email"},
+       .summary = "Verifies your e-mail address with the link that the sign-up has mailed.",
+       .description = "`secret` is the part of the link after `#`, and is valid for 30 days. Only "
+                      "a market with safeguards sends this mail.",
+       .handler = with_body<verify_by_link>,
+       .problems = {code::forbidden, code::invalid_otp},
+       .example_values = R"({"secret": "1798732800000.q0lQ3T8rZk1mW5xYb7NcVg"})",
        .is_owner_only = true,
        .allows_suspended = true},
       {.at = {post, "/v1/auth/password/forgot"},

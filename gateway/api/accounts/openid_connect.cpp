@@ -112,15 +112,18 @@ handler_result login_with_provider(request_context& context, const oidc_login_bo
   const oidc_newcomer newcomer{.identity = person.identity,
                                .name = profile.name,
                                .expires_at = shared.now() + std::chrono::minutes{30}};
-  if (!profile.is_email_verified)
-    co_return problem{code::not_verified, "The provider has not verified your e-mail address."}
-        .with("signup_token", sign_value(shared.keys, newcomer))
-        .with("email", profile.email);
+  const auto second_step = problem{code::not_verified, "Verify your e-mail address with a code."}
+                               .with("signup_token", sign_value(shared.keys, newcomer))
+                               .with("email", profile.email);
+  if (!profile.is_email_verified) co_return second_step;
   auto command = make_oidc_sign_up(newcomer, profile.email, choices);
   // The key is secret, so no sign-up by password can get the stored response.
   const auto key = derive_from_flow(shared, "key", body.callback.flow.value + person.identity);
-  CO_TRY(account, co_await admit_account(context, key, command.profile, choices.invitation));
-  co_return co_await start_first_session(context, account, key, command, choices.session);
+  const auto account = co_await admit_account(context, key, command, choices.invitation);
+  // The provider's code is used up, so the client cannot repeat this request with a proof of work.
+  if (!account && account.problem().code == code::work_required) co_return second_step;
+  if (!account) co_return account.problem();
+  co_return co_await start_first_session(context, *account, key, command, choices.session);
 }
 
 handler_result sign_up_with_provider(request_context& context, const oidc_signup_body& body) {
@@ -134,7 +137,7 @@ handler_result sign_up_with_provider(request_context& context, const oidc_signup
     co_return problem{code::already_exists, "You have an account already. Sign in again."};
   auto command = make_oidc_sign_up(*newcomer, email, body.choices);
   const auto key = derive_from_flow(shared, "key", token + context.key);
-  CO_TRY(account, co_await admit_account(context, key, command.profile, body.choices.invitation));
+  CO_TRY(account, co_await admit_account(context, key, command, body.choices.invitation));
   CO_TRY(sent, co_await redeem_code(context, body.entry, code_purpose::sign_up));
   if (sent.address != email) co_return one_time_code::invalid_code_problem();
   co_return co_await start_first_session(context, account, key, command, body.choices.session);
@@ -184,7 +187,8 @@ std::vector<route> openid_connect_routes() {
        .description = "If another account has the address, the response is 409 `already_exists`: "
                       "sign in to it and link the provider. If the provider does not vouch for a "
                       "new person's address, it is 403 `not_verified`, with the `email` (which may "
-                      "be empty) and a `signup_token` for `/v1/auth/signup/oidc` in `meta`.",
+                      "be empty) and a `signup_token` for `/v1/auth/signup/oidc` in `meta`. "
+                      "The same happens while sign-ups need a proof of work.",
        .caller = access::anonymous,
        .rate = rate_class::login,
        .handler = with_body<login_with_provider>,
@@ -193,7 +197,8 @@ std::vector<route> openid_connect_routes() {
                      code_sent_response_spec()},
        .problems = {code::unauthenticated, code::forbidden, code::account_suspended,
                     code::not_verified, code::signup_denied, code::already_exists,
-                    code::idempotency_in_progress, code::otp_locked, code::provider_error}},
+                    code::idempotency_in_progress, code::otp_locked, code::provider_error,
+                    code::email_domain_refused}},
       {.at = {post, "/v1/auth/signup/oidc"},
        .summary = "Creates the account of a person whose address the provider has not verified.",
        .description = "Request a code with the purpose `sign_up` for `email` first. The "
@@ -204,7 +209,8 @@ std::vector<route> openid_connect_routes() {
        .handler = with_body<sign_up_with_provider>,
        .responses = {session_response_spec(201, "The new user and the tokens of a session.")},
        .problems = {code::forbidden, code::already_exists, code::signup_denied, code::invalid_otp,
-                    code::otp_locked, code::provider_error}},
+                    code::otp_locked, code::provider_error, code::work_required,
+                    code::email_domain_refused}},
       {.at = {put, "/v1/me/oidc"},
        .summary = "Links your account at the provider, so that you can sign in with it.",
        .rate = rate_class::login,

@@ -11,7 +11,6 @@
 #include "actors/trade/cart.hpp"
 #include "base/text.hpp"
 #include "gateway/api/accounts/sign_in.hpp"
-#include "gateway/api/shared/screening.hpp"
 #include "gateway/auth/guest_token.hpp"
 #include "gateway/auth/refresh_token.hpp"
 #include "gateway/auth/session_cookies.hpp"
@@ -282,9 +281,6 @@ handler_result start_session(const request_context& context, const user_id& acco
 handler_result start_first_session(const request_context& context, const user_id& account,
                                    std::string_view key, user::sign_up& command,
                                    const session_choices& choices) {
-  CO_TRY(screened, co_await screen_text(context, moderation::content_kind::profile,
-                                        command.profile.display_name.value));
-  command.name_screening = screened;
   // The shop sends the browser's zone, which may be newer than our database.
   if (auto& zone = command.profile.time_zone; zone && !is_time_zone(zone->value)) zone.reset();
   // A refused registration would store the profile in an account that nobody can delete.

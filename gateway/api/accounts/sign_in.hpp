@@ -46,9 +46,10 @@ std::vector<route> sign_in_routes();
 
 // -- sign_up.cpp ----------------------------------------------------------------------------------
 
-/// Runs the hooks before sign-up. Returns the id for the new account, or signup_denied.
+/// Checks a sign-up against the safeguards and the hooks, and sets the screening of its name.
+/// Returns the id for the new account.
 task<result<user_id>> admit_account(request_context& context, std::string_view key,
-                                    const user::profile& profile,
+                                    user::sign_up& command,
                                     const std::optional<signed_value_text>& invitation);
 std::vector<route> sign_up_routes();
 
@@ -80,6 +81,10 @@ success_response_spec code_sent_response_spec();
 /// Sends a code to the e-mail address or the phone of the account, and responds with 202.
 handler_result send_code_to_owner(const request_context& context, code_purpose purpose,
                                   code_channel channel, const user::credentials& account);
+/// Mails the link that verifies the address of a new account, if the safeguards are on. A failure
+/// is only logged, because the person can also request a code.
+task<void> send_verification_link(const request_context& context, const user_id& account,
+                                  const user::profile& profile);
 /// Uses up a code, or one of its tries. Fails with invalid_otp or otp_locked.
 task<result<code_request>> redeem_code(const request_context& context, const code_entry& entry,
                                        code_purpose purpose);

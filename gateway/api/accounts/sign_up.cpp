@@ -3,7 +3,11 @@
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/one_time_code.hpp"
 #include "base/log.hpp"
+#include "gateway/api/accounts/proof_of_work.hpp"
 #include "gateway/api/accounts/sign_in.hpp"
+#include "gateway/api/accounts/throwaway_domains.hpp"
+#include "gateway/api/market/setup_link.hpp"
+#include "gateway/api/shared/screening.hpp"
 #include "gateway/auth/json_members.hpp"
 #include "gateway/messages/message_renderer.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -81,13 +85,37 @@ auto make_home_choice(const request_context& context, std::string_view key, std:
   return request;
 }
 
+/// A person who comes from the provider has no field to correct a reserved name, so it is held.
+task<result<moderation::screening>> screen_new_name(const request_context& context,
+                                                    const user::sign_up& command) {
+  auto screened = co_await screen_text(context, moderation::content_kind::profile,
+                                       command.profile.display_name.value);
+  if (!screened && screened.problem().code == code::name_reserved && command.sign_in.provider)
+    screened = moderation::screening{.action = moderation::rule_action::hold,
+                                     .rules = {"safeguards.reserved_name"}};
+  co_return screened;
+}
+
+/// The holder of the setup link is exempt from all of these checks.
+task<std::optional<problem>> check_stranger(const request_context& context, user::sign_up& command,
+                                            std::string_view invitation) {
+  const auto setup_refusal = co_await check_setup_token(context, invitation);
+  if (!setup_refusal) co_return std::nullopt;
+  CO_TRY(screened, co_await screen_new_name(context, command));
+  command.name_screening = screened;
+  CO_TRY_VOID(co_await check_not_throwaway(context, command.profile.email.value));
+  // A required invitation creates only one account, so it replaces the proof of work.
+  if (context.services().options.sign_in.admission.requires_invitation) co_return std::nullopt;
+  co_return co_await check_proof_of_work(context);
+}
+
 handler_result sign_up_with_password(request_context& context, const signup_body& body) {
   CO_TRY(email, email_claim::normalize_email(body.profile.email.value));
   if (!body.otp_id && context.services().options.sign_in.admission.requires_code)
     co_return problem{code::not_verified, "Request a code with the purpose sign_up first."};
   user::sign_up command{.profile = body.profile, .password_hash = {}};
   command.profile.email = email;
-  CO_TRY(account, co_await admit_account(context, context.key, command.profile, body.invitation));
+  CO_TRY(account, co_await admit_account(context, context.key, command, body.invitation));
   CO_TRY(hash, co_await context.services().passwords->hash_new(body.password.value, "/password"));
   command.password_hash = std::move(hash);
   if (body.otp_id) {
@@ -96,7 +124,10 @@ handler_result sign_up_with_password(request_context& context, const signup_body
     if (sent.address != email) co_return one_time_code::invalid_code_problem();
     command.sign_in.is_email_verified = true;
   }
-  co_return co_await start_first_session(context, account, context.key, command, body.choices);
+  CO_TRY(response,
+         co_await start_first_session(context, account, context.key, command, body.choices));
+  if (!body.otp_id) co_await send_verification_link(context, account, command.profile);
+  co_return response;
 }
 
 handler_result create_invitation(request_context& context) {
@@ -117,19 +148,20 @@ handler_result create_invitation(request_context& context) {
 }  // namespace
 
 task<result<user_id>> admit_account(request_context& context, std::string_view key,
-                                    const user::profile& profile,
+                                    user::sign_up& command,
                                     const std::optional<signed_value_text>& invitation) {
   const auto& shared = context.services();
   const auto& rules = shared.options.sign_in;
-  const auto& email = profile.email.value;
-  const auto invited = read_signed_value<signup_invitation>(
-      shared.keys, invitation.value_or("").value, shared.now());
+  const auto& email = command.profile.email.value;
+  const auto token = invitation.value_or("").value;
+  const auto invited = read_signed_value<signup_invitation>(shared.keys, token, shared.now());
   CO_TRY_VOID(admission::check_sign_up(rules.admission, email, static_cast<bool>(invited)));
+  CO_TRY_VOID(co_await check_stranger(context, command, token));
   auto account = user::id_for_signup(key, email);
   account.slot = context.home_slot(account.slot);
   if (rules.admission.requires_invitation) account = invited->account;
   if (rules.hook) {
-    const auto request = make_hook_request(context, profile);
+    const auto request = make_hook_request(context, command.profile);
     const auto response = co_await fetch_from_server(context, request);
     CO_TRY_VOID(check_hook_response(*rules.hook, response));
   }
@@ -145,14 +177,16 @@ std::vector<route> sign_up_routes() {
        .description =
            "An e-mail address or an invitation can have one account: for another one the response "
            "is 409 `already_exists`. `/v1/auth/methods` says whether you need an `invitation`, or "
-           "the `otp_id` and the `code` that verify the address.",
+           "the `otp_id` and the `code` that verify the address. The first owner sends the token "
+           "of the setup link as `invitation`, and may then have a reserved name.",
        .caller = access::anonymous,
        .key = idempotency_key_rule::required,
        .rate = rate_class::sign_up,
        .handler = with_body<sign_up_with_password>,
        .responses = {session_response_spec(201, "The new user and the tokens of a session.")},
        .problems = {code::already_exists, code::signup_denied, code::not_verified,
-                    code::invalid_otp, code::otp_locked, code::provider_error},
+                    code::invalid_otp, code::otp_locked, code::provider_error, code::work_required,
+                    code::name_reserved, code::email_domain_refused},
        .example_values = R"({"otp_id": null, "code": null})"},
       admin_route({.at = {http_method::post, "/admin/invitations"},
                    .summary = "Returns an invitation for one account, which is valid for 14 days.",

@@ -5,6 +5,7 @@
 #include "gateway/api/accounts/sign_in.hpp"
 #include "gateway/api/shared/picture_files.hpp"
 #include "gateway/api/shared/screening.hpp"
+#include "gateway/api/shared/strangers.hpp"
 #include "gateway/messages/message_values.hpp"
 #include "gateway/routing/authorization.hpp"
 #include "gateway/routing/fresh_proof.hpp"
@@ -139,6 +140,7 @@ api_resource user_routes() {
                           "within two seconds.",
            .handler = with_body<edit_profile>,
            .responses = {json_response_spec<user::view>()},
+           .problems = {code::name_reserved},
            .addresses_caller = true},
           {.at = {put, "/v1/me/avatar"},
            .summary = "Sets your profile picture.",
@@ -165,15 +167,17 @@ api_resource user_routes() {
                .responses = {json_response_spec<user::address_list>(200, "All your addresses.")},
                .example_values = R"({"id": "home"})",
                .addresses_caller = true}),
-          {.at = {put, "/v1/me/addresses/{id}"},
-           .summary = "Adds or replaces one of your postal addresses.",
-           .description = "You choose the id: 1 to 32 lower-case letters, digits and hyphens. You "
-                          "can have 10 addresses.",
-           .handler = with_body<save_address>,
-           .responses = {json_response_spec<user::address_view>(),
-                         json_response_spec<user::address_view>(201)},
-           .problems = {code::limit_exceeded},
-           .example_values = R"({"id": "home"})"},
+          refusing_links(
+              {.at = {put, "/v1/me/addresses/{id}"},
+               .summary = "Adds or replaces one of your postal addresses.",
+               .description =
+                   "You choose the id: 1 to 32 lower-case letters, digits and hyphens. You "
+                   "can have 10 addresses.",
+               .handler = with_body<save_address>,
+               .responses = {json_response_spec<user::address_view>(),
+                             json_response_spec<user::address_view>(201)},
+               .problems = {code::limit_exceeded},
+               .example_values = R"({"id": "home"})"}),
           {.at = {del, "/v1/me/addresses/{id}"},
            .summary = "Removes one of your postal addresses.",
            .handler = remove_address},
@@ -198,7 +202,8 @@ api_resource user_routes() {
                           "but not to orders and checkouts that exist.",
            .handler = with_body<declare_seller_kind>,
            .responses = {json_response_spec<user::seller_declaration>()},
-           .problems = {code::invalid_transition, code::limit_exceeded, code::content_blocked},
+           .problems = {code::invalid_transition, code::limit_exceeded, code::content_blocked,
+                        code::name_reserved},
            .example_values = R"({"kind": "business", "phone": "+49 40 123456", "number": 1})",
            .addresses_caller = true},
       }};

@@ -18,6 +18,7 @@ task<result<listing::quote>> fetch_quote_to_contact_seller(const request_context
   auto quote = co_await context.call(id, listing::read_quote{});
   if (!quote) co_return quote;
   CO_TRY_VOID(co_await check_not_blocked(context, quote->seller_id));
+  CO_TRY_VOID(co_await count_contact(context, id));
   co_return quote;
 }
 

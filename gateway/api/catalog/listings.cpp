@@ -6,6 +6,8 @@
 #include "actors/market/delivery_table.hpp"
 #include "actors/trade/sale_line.hpp"
 #include "gateway/api/catalog/listing_search.hpp"
+#include "gateway/api/catalog/mixed_search.hpp"
+#include "gateway/api/catalog/listing_spam.hpp"
 #include "gateway/api/search_aids/place_lookup.hpp"
 #include "gateway/api/shared/picture_files.hpp"
 #include "gateway/api/shared/screening.hpp"
@@ -44,6 +46,7 @@ handler_result edit_listing(request_context& context, const listing::edit_body& 
   const auto text = listing::moderated_text(body.values);
   CO_TRY(screened, co_await screen_text(context, moderation::content_kind::listing, text));
   listing::edit command{.body = body, .screening = screened};
+  if (holds_spam(context.loop)) CO_TRY_VOID(co_await screen_edit_spam(context, command));
   co_await locate_listing(context.loop, command.body.values);
   co_return co_await context.relay_to_path(command);
 }
@@ -53,10 +56,14 @@ handler_result publish_listing(request_context& context) {
   CO_TRY(id, context.path_id<listing_id>());
   CO_TRY_VOID(co_await load_moderation_rules(context.loop));
   listing::publish publish;
-  if (context.loop.moderation_rules.matcher->has_rules_for(moderation::content_kind::listing)) {
+  const bool checks_spam = holds_spam(context.loop);
+  if (checks_spam ||
+      context.loop.moderation_rules.matcher->has_rules_for(moderation::content_kind::listing)) {
     CO_TRY(draft, co_await context.call(id, listing::read{}));
     const auto text = listing::moderated_text(draft.details);
     CO_TRY(screened, co_await screen_text(context, moderation::content_kind::listing, text));
+    if (checks_spam && draft.status == listing::phase::draft)
+      CO_TRY_VOID(co_await screen_listing_spam(context, id, draft.details, screened));
     publish = {.screening = screened, .screened_text = text};
   }
   co_return co_await context.relay_to_path(publish);
@@ -126,7 +133,7 @@ task<result<std::vector<listed_row>>> search_rows(const request_context& context
   wanted.after = std::move(after);
   wanted.limit = static_cast<std::uint32_t>(limit);
   wanted.with_counts = wanted.with_json = false;
-  CO_TRY(found, co_await run_search(context.loop, wanted, context.deadline, &context.age));
+  CO_TRY(found, co_await run_mixed_search(context, wanted));
   std::vector<listed_row> rows;
   for (auto& hit : found.hits) rows.emplace_back().key = std::move(hit.key);
   co_return rows;

@@ -121,6 +121,7 @@ result<decoded_picture> convert_picture(const picture_to_decode& given, std::int
                              .files = std::move(collected.files),
                              .perceptual_hash = facts.perceptual_hash};
   if (!collected.copies.empty()) manifest.webp_copies = std::move(collected.copies);
+  if (facts.has_qr_code) manifest.has_qr_code = true;
   return decoded_picture{.source_type = type,
                          .source_sha256 = to_hex(digest),
                          .manifest = std::move(manifest),

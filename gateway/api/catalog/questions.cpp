@@ -14,6 +14,9 @@ handler_result ask_question(request_context& context, const question::text_body&
   const auto quote = co_await fetch_quote_to_contact_seller(context, listing);
   CO_TRY(screened,
          co_await screen_text(context, moderation::content_kind::question, body.text.value));
+  if (quote)
+    CO_TRY_VOID(co_await screen_copies(context.loop, author_of(context), body.text.value, *quote,
+                                       screened));
   const question_id id{listing.slot, context.ulid_from_idempotency_key("question")};
   question::submit command{.details = {.id = id,
                                        .listing_id = listing,

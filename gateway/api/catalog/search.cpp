@@ -173,8 +173,10 @@ api_resource search_routes() {
                  .high = search::radius_km_max},
                 {.name = "sort",
                  .kind = parameter_kind::choice,
-                 .description = "Among equally relevant listings, the latest comes first. "
-                                "`distance` needs `near`.",
+                 .description =
+                     "Among equally relevant listings, the latest comes first. "
+                     "`distance` needs `near`. With the safeguard `mixed_pages`, one seller gets a "
+                     "sixth of a page by newest, and the rest follows later.",
                  .choices = "relevance|-published_at|-created_at|price|-price|distance",
                  .default_value = "relevance"},
                 {.name = "sponsored",

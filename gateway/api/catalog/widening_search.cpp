@@ -1,7 +1,6 @@
 #include "gateway/api/catalog/widening_search.hpp"
 
-#include "actors/entity/row_key.hpp"
-#include "gateway/api/catalog/listing_search.hpp"
+#include "gateway/api/catalog/mixed_search.hpp"
 #include "search/scoring.hpp"
 
 namespace resalehub {
@@ -15,8 +14,13 @@ struct search_position {
   std::optional<match_kind> best = {};
   std::vector<std::uint8_t> weights = {};
 };
+RESALEHUB_DESCRIBE(search_position, mode, after, best, weights)
+
+/// Starts a packed position. The short form has no room for the key of a mixed hit.
+constexpr char packed_position_mark = 'p';
 
 std::string write_search_position(const search_position& at) {
+  if (at.after.size() > plain_hit_key_bytes) return packed_position_mark + packed(at);
   auto text = static_cast<char>(at.mode) + at.after;
   if (at.best == at.mode && at.weights.empty()) return text;
   text += static_cast<char>(*at.best);
@@ -24,7 +28,9 @@ std::string write_search_position(const search_position& at) {
 }
 
 result<search_position> read_search_position(std::string_view text) {
-  constexpr std::size_t key_end = 1 + sizeof(std::uint64_t) + row_key::id_bytes;
+  if (search_position at; text.starts_with(packed_position_mark) && unpack(text.substr(1), at))
+    return at;
+  constexpr std::size_t key_end = 1 + plain_hit_key_bytes;
   const auto is_mode = [](unsigned char byte) { return byte < enum_values<match_kind>.size(); };
   if (text.size() < key_end || !is_mode(text[0]) ||
       (text.size() > key_end && !is_mode(text[key_end])))
@@ -67,7 +73,7 @@ task<result<widened_results>> run_widening_search(request_context& context, sear
     wanted.limit = is_before_page ? 0 : static_cast<std::uint32_t>(limit - all.found.hits.size());
     if (mode == match_kind::partial) wanted.word_weights = weights;
     if (all.best || mode == match_kind::partial) wanted.auction_seed.reset();
-    CO_TRY(found, co_await run_search(context.loop, wanted, context.deadline, &context.age));
+    CO_TRY(found, co_await run_mixed_search(context, wanted));
     if (wanted.with_counts && (found.total > 0 || mode == start.mode))
       take_counts(found, all.found);
     if (is_before_page) continue;

@@ -43,13 +43,20 @@ handler_result search_messages(request_context& context) {
                   .descending = true,
                   .limit = search_scan_rows,
                   .slot = one.room_id.slot};
+    std::optional<room::membership_response> member;  // read at the first match
     for (bool has_more = true; has_more;) {
       CO_TRY(rows, co_await context.read_rows(messages));
       has_more = rows.size() == search_scan_rows;
       for (const auto& row : rows) {
         CO_TRY(message, decode_any_format<room::message>(row.value));
-        if (without_case_and_accents(message.text).find(phrase) != std::string::npos)
-          items.push_back(to_document(std::move(message)));
+        if (without_case_and_accents(message.text).find(phrase) != std::string::npos) {
+          if (!member) {
+            CO_TRY(read, co_await context.call(one.room_id, room::read_membership{}));
+            member = read;
+          }
+          if (message.sender_id != member->hidden_sender.value_or(user_id{}))
+            items.push_back(to_document(std::move(message)));
+        }
         bytes_read += row.value.size();
         if (++messages_read == searched_messages_max || bytes_read >= searched_bytes_max ||
             items.size() == wanted.limit)

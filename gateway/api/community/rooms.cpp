@@ -6,30 +6,13 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/trade/order/order.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
+#include "gateway/api/community/chat_messages.hpp"
 #include "gateway/api/community/deal_thread.hpp"
-#include "gateway/api/shared/picture_files.hpp"
 #include "gateway/api/shared/screening.hpp"
 #include "gateway/routing/entity_lists.hpp"
-#include "gateway/routing/idempotency.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
-
-request_for<room::post> make_post_message_request(const gateway_services& shared,
-                                                  const room_id& room, const user_id& sender,
-                                                  const room::post_body& body,
-                                                  const moderation::screening& screened) {
-  const room::post command{.client_msg_id = body.client_msg_id.value,
-                           .text = body.text.value_or("").value,
-                           .image = body.image,
-                           .screening = screened};
-  auto out = request_to(room, command, sender, shared.deadline());
-  out.mode = request_mode::keyed;
-  out.id = derive_request_id("message", to_text(room), to_text(sender), body.client_msg_id.value);
-  out.fingerprint = body_fingerprint_of(shared.keys.fingerprint, to_json(body));
-  return out;
-}
-
 namespace {
 
 /// Returns the members of the room that the body asks for. `seller` is empty if the room exists: it
@@ -44,6 +27,7 @@ task<result<room::subject>> room_subject_for_listing(request_context& context,
   if (existing.problem().code != code::not_found) co_return std::move(existing).problem();
   CO_TRY(quote, co_await fetch_quote_to_contact_seller(context, listing));
   subject.seller = quote.seller_id;
+  if (limits_contacts(context.loop)) co_return subject;
   const auto limit =
       take_rate_limit_permit(context.loop, rate_class::room_opening, to_text(context.user()));
   if (!limit.allowed) co_return rate_limited_problem(limit);
@@ -118,15 +102,9 @@ handler_result list_rooms(request_context& context) {
 
 handler_result post_message(request_context& context, const room::post_body& body) {
   CO_TRY(id, context.path_id<room_id>());
-  const auto images = picture::as_list(body.image);
-  CO_TRY_VOID(co_await check_own_pictures(context.loop, context.user(), images));
-  const auto text = body.text.value_or("").value;
-  CO_TRY(screened, co_await screen_text(context, moderation::content_kind::message, text));
-  auto request = make_post_message_request(context.services(), id, context.user(), body, screened);
-  request.deadline = context.deadline;
-  request.trace = context.request.trace;
-  request.expected_version = context.expected_version;
-  CO_TRY(response, co_await context.send(std::move(request)));
+  request_envelope request = context.request_to(id, room::post{});
+  CO_TRY(response,
+         co_await post_to_room(context.loop, author_of(context), std::move(request), body));
   auto out = json_response(response.replayed ? 200 : 201, std::move(response.reply));
   if (response.replayed) out.fields.emplace_back("Idempotent-Replayed", "true");
   co_return out;
@@ -136,11 +114,22 @@ handler_result post_message(request_context& context, const room::post_body& bod
 handler_result change_chat_message(request_context& context, std::optional<std::string> text) {
   CO_TRY(id, context.path_id<message_id>(1));
   room::change_message change{id, text, std::exchange(context.expected_version, {})};
-  if (text) {
-    CO_TRY(screened, co_await screen_text(context, moderation::content_kind::message, *text));
-    change.screening = screened;
-  }
-  co_return co_await context.relay_to_path(change);
+  CO_TRY(in_room, context.path_id<room_id>());
+  request_envelope request = context.request_to(in_room, change);
+  auto changed = co_await change_in_room(context.loop, author_of(context), std::move(request),
+                                         std::move(change));
+  if (changed) changed->version = changed->reply.version;
+  co_return to_http_response(std::move(changed));
+}
+
+struct text_check {
+  danger_signs warnings;
+};
+RESALEHUB_DESCRIBE(text_check, warnings)
+
+handler_result check_draft(request_context& context, const room::edit_body& body) {
+  text_check found{danger_signs_in(context.loop, body.text.value)};
+  co_return json_response(200, std::move(found));
 }
 
 handler_result edit_chat_message(request_context& context, const room::edit_body& body) {
@@ -170,9 +159,15 @@ handler_result list_messages(request_context& context) {
   } else {
     messages.from = row_key::ascending(static_cast<std::uint64_t>(after.value_or(0)) + 1);
   }
-  std::optional<request_envelope> membership = context.request_to(id, room::read_membership{});
-  co_return co_await respond_with_index_rows(context, std::move(messages),
-                                             stored_row<room::message>, std::move(membership));
+  CO_TRY_VOID(page_request_of(context));
+  CO_TRY(member, co_await context.call(id, room::read_membership{}));
+  CO_TRY(page, co_await read_index_page(context, messages));
+  std::vector<document_ptr> items;
+  for (const auto& row : page.rows) {
+    CO_TRY(stored, decode_any_format<room::message>(row.value));
+    items.push_back(to_document(room::without_fraud(std::move(stored), member.hidden_sender)));
+  }
+  co_return list_response(context, std::move(items), page.last_key);
 }
 
 }  // namespace
@@ -297,6 +292,12 @@ api_resource room_routes() {
                                .description = "A part of the text. Case and accents are ignored.",
                                .takes_line_breaks = true}},
                .handler = search_messages}),
+          {.at = {post, "/v1/text-checks"},
+           .summary = "Returns the warnings that a text would get as a chat message.",
+           .description = "Use it to ask a person before they send contact or payment data to a "
+                          "newcomer. Nothing is stored.",
+           .handler = with_body<check_draft>,
+           .responses = {json_response_spec<text_check>()}},
           {.at = {post, "/v1/rooms/{id}/mute"},
            .summary = "Turns off your notifications about a chat room.",
            .handler = set_room_preference<room::mute, true>,

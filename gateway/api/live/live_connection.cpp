@@ -15,10 +15,8 @@
 #include "actors/trade/cart.hpp"
 #include "actors/trade/order/order.hpp"
 #include "base/trace_context.hpp"
-#include "gateway/api/community/rooms.hpp"
+#include "gateway/api/community/chat_messages.hpp"
 #include "gateway/api/integration/event_reading.hpp"
-#include "gateway/api/shared/picture_files.hpp"
-#include "gateway/api/shared/screening.hpp"
 #include "gateway/routing/authentication.hpp"
 
 namespace resalehub {
@@ -254,14 +252,10 @@ task<live_connection::refusal> live_connection::handle_chat_send(const live_enve
   if (!room) co_return unknown_channel_problem();
   const auto limit = take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
   if (!limit.allowed) co_return rate_limited_problem(limit);
-  const auto images = picture::as_list(post.image);
-  if (auto why = co_await check_own_pictures(loop_, claims_.user, images)) co_return why;
-  const auto text = post.text.value_or("").value;
-  CO_TRY(screened,
-         co_await screen_text(loop_, claims_.user, moderation::content_kind::message, text));
-  auto request = make_post_message_request(loop_.shared, *room, claims_.user, post, screened);
-  request.trace = trace_;
-  CO_TRY(posted, co_await loop_.entities->call(std::move(request)));
+  request_envelope request = make_entity_request(*room, room::post{});
+  CO_TRY(response, co_await post_to_room(loop_, author_of(claims_.user, checked_session_->rights),
+                                         std::move(request), post));
+  const auto& posted = response.reply;
   const auto data = R"({"message_id":")" + to_text(posted.id) + R"(","seq":)" +
                     std::to_string(posted.seq) +
                     (posted.case_id ? R"(,"status":"held"})" : R"(,"status":"sent"})");
@@ -293,15 +287,14 @@ task<live_connection::refusal> live_connection::handle_chat_change(const live_en
   const auto limit = take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
   if (!limit.allowed) co_return rate_limited_problem(limit);
   room::change_message change{.id = data.message_id, .text = {}, .version = data.version};
-  if (data.text) {
-    change.text = data.text->value;
-    CO_TRY(screened, co_await screen_text(loop_, claims_.user, moderation::content_kind::message,
-                                          *change.text));
-    change.screening = screened;
-  }
-  CO_TRY(response, co_await loop_.entities->call(make_entity_request(*room, change)));
-  send_message(
-      {.type = "ack", .ref = message.message_id(), .channel = channel, .data = to_json(response)});
+  if (data.text) change.text = data.text->value;
+  request_envelope request = make_entity_request(*room, change);
+  CO_TRY(response, co_await change_in_room(loop_, author_of(claims_.user, checked_session_->rights),
+                                           std::move(request), std::move(change)));
+  send_message({.type = "ack",
+                .ref = message.message_id(),
+                .channel = channel,
+                .data = to_json(response.reply)});
   co_return std::nullopt;
 }
 
@@ -508,7 +501,8 @@ task<result<live_connection::replay_range>> live_connection::read_head(const std
            co_await loop_.entities->call(make_entity_request(*room, room::read_membership{})));
     co_return replay_range{.room = room,
                            .head = last.last_seq,
-                           .last_changed = last.last_changed_seq};
+                           .last_changed = last.last_changed_seq,
+                           .hidden_sender = last.hidden_sender};
   }
   auto query = make_entity_request(event_log_of(claims_.user), event_log::read_last_seq{});
   CO_TRY(last_seq, co_await loop_.entities->call(std::move(query)));
@@ -544,7 +538,7 @@ task<result<std::vector<room::message>>> live_connection::read_changed_messages(
   CO_TRY(rows, co_await loop_.entities->scan_index(std::move(page)));
   for (const auto& row : rows)
     if (auto one = decode_any_format<room::message>(row.value); one && one->version > 1)
-      changed.push_back(*std::move(one));
+      changed.push_back(room::without_fraud(*std::move(one), range.hidden_sender));
   co_return changed;
 }
 
@@ -568,7 +562,8 @@ task<result<live_connection::replay_batch>> live_connection::read_history(replay
     CO_TRY(rows, co_await loop_.entities->scan_index(std::move(page)));
     if (rows.empty()) break;
     for (auto& row : rows) {
-      auto json = json_of_any_format<room::message>(row.value).text;
+      CO_TRY(stored, decode_any_format<room::message>(row.value));
+      auto json = to_json(room::without_fraud(std::move(stored), range.hidden_sender));
       bytes += json.size();
       if (bytes > replay_bytes_max || out.newest_first.size() >= replay_messages_max) co_return out;
       out.lowest = row_key::leading_number(row.key).value_or(out.lowest);

@@ -63,7 +63,8 @@ class live_connection final : public channel_subscriber,
     std::optional<room_id> room;  ///< empty: the event log of the account
     std::uint64_t after = 0;
     std::uint64_t head = 0;
-    std::uint64_t last_changed = 0;  ///< highest number of an edited or deleted message
+    std::uint64_t last_changed = 0;             ///< highest number of an edited or deleted message
+    std::optional<user_id> hidden_sender = {};  ///< see `room::without_fraud`
   };
   struct replay_batch {
     std::vector<std::string> newest_first;  ///< JSON of the messages

@@ -35,12 +35,7 @@ RESALEHUB_DESCRIBE(first_owner_body, token)
 /// then fails, the same person can try again.
 handler_result become_first_owner(request_context& context, const first_owner_body& body) {
   const auto& shared = context.services();
-  if (!read_signed_value<setup_link>(shared.keys, body.token.value, shared.now()))
-    co_return problem{code::forbidden,
-                      "This link is wrong or has expired. A node prints a new one when it starts."};
-  scan any_staff{.index = std::string{user::staff_index}, .limit = 1};
-  CO_TRY(staff, co_await context.read_rows(std::move(any_staff)));
-  if (!staff.empty()) co_return problem{code::gone, "This market has an owner already."};
+  CO_TRY_VOID(co_await check_setup_token(context, body.token.value));
   if (!context.caller)
     co_return problem{code::unauthenticated, "The link is valid. Sign up or sign in first."};
   const market::claim_ownership claim{context.user()};
@@ -172,6 +167,18 @@ handler_result read_checklist(request_context& context) {
 }
 
 }  // namespace
+
+task<std::optional<problem>> check_setup_token(const request_context& context,
+                                               std::string_view token) {
+  const auto& shared = context.services();
+  if (!read_signed_value<setup_link>(shared.keys, token, shared.now()))
+    co_return problem{code::forbidden,
+                      "This link is wrong or has expired. A node prints a new one when it starts."};
+  scan any_staff{.index = std::string{user::staff_index}, .limit = 1};
+  CO_TRY(staff, co_await context.read_rows(std::move(any_staff)));
+  if (!staff.empty()) co_return problem{code::gone, "This market has an owner already."};
+  co_return std::nullopt;
+}
 
 std::string make_setup_path(const secrets& keys, instant now) {
   return "/setup#" + sign_value(keys, setup_link{now + setup_link_lifetime});

@@ -1,30 +1,18 @@
 #pragma once
-/// Limits the declined payments of a buyer, so that an account cannot try out stolen cards in one
-/// checkout after another. The routes that pay call it on their event loop.
+/// Limits declined payments, so that nobody can try out stolen cards in one checkout after another
+/// (docs/market/hoarding.md). The routes that pay call it on their event loop. It sees only
+/// payments that have ended; the buyer's quota counts those that run in parallel.
 
-#include "actors/entity/row_key.hpp"
-#include "actors/money/payment.hpp"
-#include "gateway/routing/route_templates.hpp"
+#include "gateway/routing/request_context.hpp"
 
 namespace resalehub {
 
-/// Fails with limit_exceeded if the caller has had payments.declines_per_day declines in 24 hours.
-/// A deposed leader can only lack the last few, so the scan needs no proof.
-inline task<result<done>> check_recent_declines(const request_context& context) {
-  const auto& set = *context.services().options.set;
-  const auto& option = set.payments_declines_per_day;
-  if (*option == 0 || (*set.payments_provider == "sandbox" && option.source() == "default"))
-    co_return done{};
-  const scan recent{.index = payment::declines_index(context.user()),
-                    .to = row_key::newest_first(context.services().now() - std::chrono::days{1}),
-                    .limit = static_cast<std::uint32_t>(*option),
-                    .slot = context.user().slot,
-                    .needs_proof = false};
-  CO_TRY(rows, co_await context.read_rows(recent));
-  if (rows.size() < recent.limit) co_return done{};
-  co_return problem{code::limit_exceeded, "Too many payments were declined. Try again tomorrow."}
-      .with("reason", "too_many_declines")
-      .with("max", *option);
-}
+/// Returns how many declines a buyer may have in 24 hours, or 0 if there is no limit.
+std::int64_t daily_declines_max(const request_context& context);
+
+/// Fails with limit_exceeded if the caller has had that many declines. With the safeguards, a
+/// caller with repeated declines gets rate_limited while the network address or the market has too
+/// many.
+task<result<done>> check_recent_declines(const request_context& context);
 
 }  // namespace resalehub

@@ -108,7 +108,8 @@ api_resource payment_routes() {
            .problems = {code::not_found, code::payment_declined, code::limit_exceeded,
                         code::insufficient_stock, code::price_changed, code::reservation_expired,
                         code::checkout_completed, code::invalid_transition, code::forbidden,
-                        code::payment_refused, code::payment_pending, code::amount_too_small}},
+                        code::payment_refused, code::payment_pending, code::amount_too_small,
+                        code::too_much_reserved}},
           api::query<payment::read>(
               {.at = {get, "/v1/payments/{id}"},
                .summary = "Returns a payment with its refunds and chargebacks."}),

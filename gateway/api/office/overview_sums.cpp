@@ -47,7 +47,9 @@ period_figures figures_of_days(day_number from, day_number end, const figure_sum
           .new_people = sum_named(sums, {figure::people}),
           .new_listings = sum_named(sums, {figure::listings}),
           .listings_sold_soon = sum_named(sums, {figure::listings_sold_soon}),
-          .listings_sold_undated = sum_named(sums, {figure::listings_sold_undated})};
+          .listings_sold_undated = sum_named(sums, {figure::listings_sold_undated}),
+          .held = sum_named(sums, {figure::held}),
+          .held_released = sum_named(sums, {figure::held_released})};
 }
 
 }  // namespace

@@ -31,6 +31,8 @@ struct period_figures {
   std::int64_t new_listings = 0;
   std::int64_t listings_sold_soon = 0;
   std::int64_t listings_sold_undated = 0;
+  std::int64_t held = 0;
+  std::int64_t held_released = 0;
 };
 struct period {
   period_figures total;
@@ -52,7 +54,7 @@ struct view {
 };
 RESALEHUB_DESCRIBE(period_figures, from, to, orders, sales, fees, provider_fees, refunds,
                    refunded_orders, disputed_orders, new_people, new_listings, listings_sold_soon,
-                   listings_sold_undated)
+                   listings_sold_undated, held, held_released)
 RESALEHUB_DESCRIBE(period, total, buckets)
 RESALEHUB_DESCRIBE(category_figures, category, orders, sales, sales_before)
 RESALEHUB_DESCRIBE(view, by, currency, currencies, current, before, best_categories)

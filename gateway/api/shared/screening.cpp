@@ -2,7 +2,9 @@
 
 #include <boost/asio/post.hpp>
 
+#include "actors/accounts/user/user.hpp"
 #include "actors/community/room_list.hpp"
+#include "gateway/api/shared/danger_signs.hpp"
 
 namespace resalehub {
 namespace {
@@ -57,28 +59,43 @@ void forget_moderation_rules(gateway_services& shared) {
                       [state = loop.get()] { state->moderation_rules.renew_at = {}; });
 }
 
-task<result<moderation::screening>> screen_content(loop_state& loop, entity_id author,
+task<result<moderation::screening>> screen_content(loop_state& loop, content_author author,
                                                    moderation::sample sample) {
+  using moderation::content_kind;
   CO_TRY_VOID(co_await load_moderation_rules(loop));
-  co_return apply_moderation_rules(loop, author, sample);
+  auto signs = danger_signs_in(loop, sample.text);
+  sample.has_contact_details = moderation::has_contact_details(sample.text, signs);
+  sample.is_by_newcomer = author.is_newcomer();
+  auto screened = apply_moderation_rules(loop, author.id, sample);
+  if (!has_stranger_rules(loop)) co_return screened;
+  if (sample.kind == content_kind::profile)
+    CO_TRY_VOID(screen_name(loop, author, sample.text, screened));
+  if (sample.kind == content_kind::listing && !holds_spam(loop)) co_return screened;
+  screen_links(loop, author, signs, screened);
+  const bool shows_warnings =
+      sample.kind == content_kind::message || sample.kind == content_kind::question;
+  if (shows_warnings && !signs.empty()) screened.warnings = std::move(signs);
+  co_return screened;
 }
 
 task<result<moderation::screening>> screen_text(const request_context& context,
                                                 moderation::content_kind kind,
                                                 std::string_view text) {
-  return screen_content(context.loop, context.caller_id(), {.kind = kind, .text = text});
+  return screen_content(context.loop, author_of(context), {.kind = kind, .text = text});
 }
 
-task<result<moderation::screening>> screen_text(loop_state& loop, const user_id& author,
-                                                moderation::content_kind kind,
-                                                std::string_view text) {
-  return screen_content(loop, author, {.kind = kind, .text = text});
-}
-
+/// An upload has no session, so the account is read if a rule may need it.
 task<result<moderation::screening>> screen_picture(loop_state& loop, user_id owner,
                                                    std::uint64_t hash) {
-  return screen_content(loop, owner,
-                        {.kind = moderation::content_kind::picture, .picture_hash = hash});
+  CO_TRY_VOID(co_await load_moderation_rules(loop));
+  moderation::sample sample{.kind = moderation::content_kind::picture, .picture_hash = hash};
+  if (loop.moderation_rules.matcher->has_rules_for(sample.kind)) {
+    auto query =
+        request_to(owner, user::read_public_profile{}, gateway_caller, loop.shared.deadline());
+    const auto profile = co_await loop.entities->call(std::move(query));
+    sample.is_by_newcomer = !profile || profile->is_newcomer;
+  }
+  co_return apply_moderation_rules(loop, owner, sample);
 }
 
 task<std::optional<problem>> check_not_blocked(const request_context& context, user_id person) {

@@ -5,7 +5,7 @@
 /// problem. Call all functions on the given loop.
 
 #include "actors/staff/rule_matcher.hpp"
-#include "gateway/routing/request_context.hpp"
+#include "gateway/api/shared/strangers.hpp"
 
 namespace resalehub {
 
@@ -14,13 +14,11 @@ task<std::optional<problem>> load_moderation_rules(loop_state& loop);
 /// Makes the loops of this node read the rules again.
 void forget_moderation_rules(gateway_services& shared);
 
+/// Also applies the built-in rules for names and links (strangers.hpp).
 /// The text must exist until the result has been awaited.
-task<result<moderation::screening>> screen_content(loop_state& loop, entity_id author,
+task<result<moderation::screening>> screen_content(loop_state& loop, content_author author,
                                                    moderation::sample sample);
 task<result<moderation::screening>> screen_text(const request_context& context,
-                                                moderation::content_kind kind,
-                                                std::string_view text);
-task<result<moderation::screening>> screen_text(loop_state& loop, const user_id& author,
                                                 moderation::content_kind kind,
                                                 std::string_view text);
 /// `hash` is a perceptual hash: similar pictures differ in few bits.

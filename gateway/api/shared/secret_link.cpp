@@ -27,7 +27,7 @@ std::string link_secret_of(const link_signer& signer, const entity_id& id, insta
 
 std::string with_link_secret(const link_signer& signer, const std::string& path,
                              instant issued_at) {
-  for (const std::string_view page : {"/notices/", "/restrictions/", "/tickets/"})
+  for (const std::string_view page : {"/notices/", "/restrictions/", "/tickets/", "/verify-email/"})
     if (path.starts_with(page))
       if (const auto id = entity_id_from_text(std::string_view{path}.substr(page.size())))
         return path + '#' + link_secret_of(signer, *id, issued_at);

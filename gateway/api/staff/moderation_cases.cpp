@@ -109,6 +109,16 @@ handler_result list_cases_of_person(request_context& context) {
   co_return co_await respond_with_entity_list(context, std::move(cases), query);
 }
 
+handler_result list_copies(request_context& context) {
+  CO_TRY_VOID(page_request_of(context));
+  CO_TRY(id, context.path_id<case_id>());
+  const moderation_case::read query{context.user()};
+  CO_TRY(common, co_await context.call(id, query));
+  if (common.copies == 0) co_return list_response(context, {}, {});
+  list_query copies{moderation_case::copies_index(common.author.id)};
+  co_return co_await respond_with_entity_list(context, std::move(copies), query);
+}
+
 handler_result read_case_as_moderator(request_context& context) {
   return context.relay_to_path(moderation_case::read{context.user()});
 }
@@ -254,6 +264,12 @@ api_resource moderation_case_routes() {
                .summary = "Lists the cases in which a person's content was hidden or objected to.",
                .caller = access::moderator,
                .handler = list_cases_of_person}),
+          list_route<view>(
+              {.at = {get, "/v1/admin/cases/{id}/copies"},
+               .summary = "Lists the cases that wait behind a common case, latest first.",
+               .description = "The decision of a case with `copies` applies to all of them.",
+               .caller = access::moderator,
+               .handler = list_copies}),
           {.at = {get, "/v1/admin/cases/{id}/listing"},
            .summary = "Returns the price and the pictures of the listing that a case is about.",
            .caller = access::moderator,

@@ -104,7 +104,7 @@ api_resource support_ticket_routes() {
            .caller = access::anonymous,
            .key = idempotency_key_rule::required,
            .handler = with_body<open_visitor_ticket>,
-           .problems = {code::invalid_transition}},
+           .problems = {code::invalid_transition, code::work_required}},
           {.at = {get, "/v1/visitor/tickets/{id}"},
            .summary = "Returns the ticket of a secret link.",
            .caller = access::anonymous,

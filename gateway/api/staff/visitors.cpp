@@ -3,6 +3,7 @@
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/quota.hpp"
 #include "actors/market/active_settings.hpp"
+#include "gateway/api/accounts/proof_of_work.hpp"
 #include "gateway/api/shared/secret_link.hpp"
 #include "gateway/server/client_address.hpp"
 
@@ -39,6 +40,7 @@ task<result<std::optional<visitor_mail::contact>>> admit_visitor(const request_c
     CO_TRY(email, email_claim::normalize_email(address.email->value));
     contact = {.email = email, .locale = address.locale.value_or("").value};
   }
+  CO_TRY_VOID(co_await check_proof_of_work(context));
   const auto& set = *context.services().options.set;
   const auto client = std::string{context.row.at.pattern} + ' ' + client_limit_key(context.request);
   const quota::take request{.permits = *set.moderation_visitor_requests_per_h,

@@ -24,9 +24,9 @@ struct visitor_address {
 /// one space of idempotency keys, so it also depends on the body.
 ulid ulid_of_visitor_request(const request_context& context);
 
-/// Counts a request that creates a notice or a ticket, and refuses it with rate_limited if its
-/// client has sent too many. Returns the contact if there is an address. The limit of a mailbox
-/// only stops the receipt, so that strangers cannot keep its owner from writing.
+/// Counts a request that creates a notice or a ticket, and refuses it with work_required or
+/// rate_limited if there are too many. Returns the contact if there is an address. The limit of a
+/// mailbox only stops the receipt, so that strangers cannot keep its owner from writing.
 task<result<std::optional<visitor_mail::contact>>> admit_visitor(const request_context& context,
                                                                  const visitor_address& address);
 

@@ -2,8 +2,11 @@
 #include "actors/trade/cart.hpp"
 #include "actors/trade/checkout/checkout.hpp"
 #include "actors/trade/offer/offer.hpp"
+#include "gateway/api/accounts/sign_in.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/api/money/declines.hpp"
+#include "gateway/api/shared/safeguards_in_force.hpp"
+#include "gateway/api/shared/strangers.hpp"
 #include "gateway/api/trade/coupons.hpp"
 #include "gateway/api/trade/sale_facts.hpp"
 #include "gateway/routing/entity_lists.hpp"
@@ -23,6 +26,8 @@ checkout::wanted_line make_wanted_line(listing_id id, std::int64_t quantity) {
 struct start_draft {
   checkout::start command;
   wanted_sale_facts wanted;
+  /// Set if the only line has a quote that this leader has answered without a proof.
+  std::optional<std::uint64_t> quoted_by = {};
 };
 
 task<result<start_draft>> draft_from_cart(const request_context& context, cart_id id,
@@ -46,13 +51,19 @@ task<result<start_draft>> draft_from_listing(const request_context& context, lis
   out.wanted.listings.push_back(id);
   out.command.lines.push_back(make_wanted_line(id, quantity));
   if (body.buyer_price) out.command.lines.back().buyer_price = body.buyer_price->value;
-  if (quantity == 1 && !context.services().settings()->duties().seller_kinds.on) co_return out;
+  const bool reads_blocks = safeguards_in_force(context).has_value();
+  if (quantity == 1 && !reads_blocks && !context.services().settings()->duties().seller_kinds.on)
+    co_return out;
   auto query = context.request_to(id, listing::read_quote{});
   query.needs_proof = false;  // the seller of a listing never changes
-  auto quote = co_await context.call(std::move(query));
-  if (quote) out.wanted.pieces[quote->seller_id] = quantity;
-  else if (quote.problem().code == code::not_found) out.wanted.listings.clear();
-  else co_return std::move(quote).problem();
+  auto quote = co_await context.send(std::move(query));
+  if (!quote && quote.problem().code != code::not_found) co_return std::move(quote).problem();
+  if (quote) out.wanted.pieces[quote->reply.seller_id] = quantity;
+  if (quote && reads_blocks) {
+    out.quoted_by = quote->leadership;
+    out.command.lines.back().listing = std::move(quote->reply);
+  }
+  if (!quote || reads_blocks) out.wanted.listings.clear();
   co_return out;
 }
 
@@ -86,10 +97,20 @@ task<result<start_draft>> draft_from_source(const request_context& context,
 task<result<checkout::start>> add_sale_facts(const request_context& context, start_draft& draft,
                                              std::optional<seller_kind> seen) {
   draft.wanted.with_seller_terms = true;
+  draft.wanted.with_blocks = safeguards_in_force(context).has_value();
   CO_TRY(facts, co_await read_sale_facts(context, draft.wanted));
   auto& lines = draft.command.lines;
   for (std::size_t i = 0; i < facts.quotes.size(); ++i)
     if (facts.quotes[i]) lines[i].listing = *std::move(facts.quotes[i]);
+  for (const auto& line : lines)
+    if (facts.blocking_sellers.contains(line.listing.seller_id))
+      co_return problem{code::user_blocked, "The seller of this listing has blocked you."}.with(
+          "listing_id", to_text(line.listing.listing_id));
+  // A listing is stored with its seller's blocks, so their proof covers a quote of the same leader.
+  if (draft.quoted_by && draft.quoted_by != facts.leadership) {
+    CO_TRY(quote, co_await context.call(lines.front().listing.listing_id, listing::read_quote{}));
+    lines.front().listing = std::move(quote);
+  }
   for (auto& line : lines) line.seller_terms = facts.seller_terms[line.listing.seller_id];
   draft.command.discounts = std::move(facts.discounts);
   if (seen && !draft.wanted.pieces.empty() &&
@@ -127,6 +148,10 @@ task<result<checkout::start>> make_start_command(const request_context& context,
   CO_TRY(start, co_await add_sale_facts(context, draft, body.seller_kind));
   start.terms = context.services().options.order_terms;
   start.sells_labels = market_sells_labels(context);
+  if (safeguards_in_force(context))
+    start.quota = checkout::quota_facts{.network = client_info_of_request(context).device,
+                                        .trust = context.rights.trust,
+                                        .declines_max = daily_declines_max(context)};
   if (body.address || body.shipments)
     start.delivery = {.address = body.address, .shipments = body.shipments};
   for (std::size_t i = 0; body.coupon_codes && i < body.coupon_codes->size(); ++i) {
@@ -193,7 +218,7 @@ handler_result list_checkouts(request_context& context) {
 api_resource checkout_routes() {
   using enum http_method;
   using api = entity_routes<checkout::protocol>;
-  return {
+  api_resource checkouts{
       .name = "Checkouts",
       .description =
           "A checkout buys the items of a cart, one listing, or an accepted offer: start it, "
@@ -228,13 +253,14 @@ api_resource checkout_routes() {
            .key = idempotency_key_rule::required,
            .handler = with_body<start_checkout>,
            .responses = {json_response_spec<checkout::view>(201)},
-           .problems = {code::not_found, code::forbidden, code::insufficient_stock,
-                        code::currency_mismatch, code::invalid_transition, code::already_exists,
-                        code::coupon_unavailable, code::reservation_expired, code::price_changed,
-                        code::payment_declined, code::limit_exceeded, code::payment_action_required,
-                        code::provider_error, code::checkout_completed, code::payment_refused,
-                        code::payment_pending, code::amount_too_small, code::delivery_unavailable,
-                        code::seller_changed}},
+           .problems =
+               {code::not_found,          code::forbidden,           code::insufficient_stock,
+                code::currency_mismatch,  code::invalid_transition,  code::already_exists,
+                code::coupon_unavailable, code::reservation_expired, code::price_changed,
+                code::payment_declined,   code::limit_exceeded,      code::payment_action_required,
+                code::provider_error,     code::checkout_completed,  code::payment_refused,
+                code::payment_pending,    code::amount_too_small,    code::delivery_unavailable,
+                code::seller_changed,     code::user_blocked,        code::too_much_reserved}},
           list_route<checkout::view>({.at = {get, "/v1/checkouts"},
                                       .summary = "Lists your checkouts, newest first.",
                                       .handler = list_checkouts}),
@@ -264,13 +290,15 @@ api_resource checkout_routes() {
                "No other buyer can have the items until `reservation_expires_at`. If one "
                "of them is not available, nothing is reserved, and `meta` in the response "
                "says which. If you have reserved it in another checkout, that one is cancelled and "
-               "its reservation taken over.",
+               "its reservation taken over. A market with safeguards limits unpaid reservations: "
+               "after `too_much_reserved`, or `rate_limited` with the reason "
+               "`abandoned_checkouts`, the checkout stays open.",
            .key = idempotency_key_rule::required,
            .handler = reserve_or_extend<checkout::reserve>,
            .responses = {json_response_spec<checkout::view>()},
            .problems = {code::insufficient_stock, code::price_changed, code::reservation_expired,
                         code::checkout_completed, code::invalid_transition, code::forbidden,
-                        code::coupon_unavailable, code::payment_pending},
+                        code::coupon_unavailable, code::payment_pending, code::too_much_reserved},
            .example_values = R"({
              "status": "reserved",
              "reservation_expires_at": "2027-03-01T12:15:00.000Z",
@@ -305,7 +333,8 @@ api_resource checkout_routes() {
                         code::provider_error, code::insufficient_stock, code::price_changed,
                         code::reservation_expired, code::checkout_completed,
                         code::invalid_transition, code::forbidden, code::coupon_unavailable,
-                        code::payment_refused, code::payment_pending, code::amount_too_small},
+                        code::payment_refused, code::payment_pending, code::amount_too_small,
+                        code::too_much_reserved},
            .example_values = R"({
              "status": "completed",
              "order_group_id": "grp_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
@@ -322,6 +351,10 @@ api_resource checkout_routes() {
                             code::invalid_transition, code::payment_pending},
                .example_values = R"({"status": "cancelled", "allowed_actions": []})"}),
       }};
+  for (auto& row : checkouts.routes)
+    if (row.at.pattern == "/v1/checkouts" ? row.at.method == post : row.at.method == patch)
+      row = refusing_links(row);
+  return checkouts;
 }
 
 }  // namespace resalehub

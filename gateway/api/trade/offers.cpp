@@ -36,6 +36,7 @@ task<result<std::vector<listing::quote>>> fetch_bundle_quotes(const request_cont
     quotes.push_back(*std::move(answers[i]));
   }
   CO_TRY_VOID(co_await check_not_blocked(context, quotes.front().seller_id));
+  CO_TRY_VOID(co_await count_contact(context, ids.front()));
   co_return quotes;
 }
 

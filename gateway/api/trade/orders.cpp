@@ -4,6 +4,7 @@
 #include "actors/money/payment.hpp"
 #include "actors/trade/checkout/checkout.hpp"
 #include "actors/trade/order/order.hpp"
+#include "gateway/api/shared/strangers.hpp"
 #include "gateway/api/trade/order_records.hpp"
 #include "gateway/api/trade/seller_kinds.hpp"
 #include "gateway/routing/entity_lists.hpp"
@@ -344,6 +345,8 @@ api_resource order_routes() {
               step("/admin/orders/{id}/cancel",
                    "Cancels an order, refunds it and restocks its items."))),
       }};
+  for (auto& row : orders.routes)
+    if (row.handler.body != nullptr && row.served_on != listener::admin) row = refusing_links(row);
   add_order_record_routes(orders);
   add_seller_kind_routes(orders);
   return orders;

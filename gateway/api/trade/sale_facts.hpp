@@ -14,6 +14,7 @@ struct wanted_sale_facts {
   /// By seller. Only the discounts of a seller with several pieces are read.
   std::map<user_id, std::int64_t> pieces = {};
   bool with_seller_terms = false;  ///< counts only if the market asks for the kinds of sellers
+  bool with_blocks = false;
 };
 
 struct sale_facts {
@@ -21,6 +22,8 @@ struct sale_facts {
   std::vector<std::optional<listing::quote>> quotes;
   bundle_discount::by_seller discounts;
   std::map<user_id, decltype(checkout::wanted_line::seller_terms)> seller_terms;
+  std::set<user_id> blocking_sellers;  ///< they have blocked the caller
+  std::uint64_t leadership = 0;        ///< of the answer about the last seller's blocks
 };
 
 wanted_sale_facts facts_wanted_for(const std::vector<sale_line>& lines);

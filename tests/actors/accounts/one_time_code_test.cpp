@@ -54,7 +54,11 @@ TEST_CASE("fifteen wrong tries lock all codes of an address for a day", "[sign_i
 TEST_CASE("golden bytes of one_time_code and quota events decode", "[sign_in]") {
   check_golden<event>("one_time_code", {issued{first, 7, noon}, failed{first, noon},
                                         verified{first}, burned{first}});
-  check_golden<quota::event>("quota", {quota::taken{noon, 1}});
+  check_golden<quota::event>(
+      "quota",
+      {quota::taken{noon, 1}, quota::leased{nth<checkout_id>(1), {1, 2, noon, {7}, 1}, true},
+       quota::lease_ended{nth<checkout_id>(1)}, quota::counted{{{1, noon}, noon, {2, noon}}},
+       standing_notice{nth<user_id>(1), 3, true}});
 }
 
 }  // namespace resalehub::one_time_code
@@ -72,6 +76,28 @@ TEST_CASE("a quota has its permits again when its window ends", "[sign_in]") {
       .when(gateway_caller, one)
       .refused(code::rate_limited);
   CHECK(limit.at(noon + one.window_ms).when(gateway_caller, one).state().used == 1);
+}
+
+TEST_CASE("late and repeated messages neither end a newer lease nor count twice") {
+  using namespace given_words;
+  const auto holder = nth<checkout_id>(1);
+  const auto until = noon + std::chrono::hours{1};
+  take_lease second{.terms = {.number = 2, .pieces = 1, .until = until},
+                    .pieces_max = 1,
+                    .strikes_max = 6};
+  given<state, command, event, query> limit{of_buyer(nth<user_id>(1))};
+  auto held = limit.after(holder, second);
+  CHECK(held.when(holder, end_lease{.number = 1, .strikes = 1}).made().events.empty());
+  CHECK(held.when(nth<checkout_id>(2), second).made().events.empty());
+
+  const end_lease end{.number = 2, .strikes = 1};
+  auto ended = held.after(holder, end);
+  CHECK(ended.when(holder, end).state().counts->strikes.count == 1);
+
+  auto leaked = ended.after(holder, second);
+  second.terms.until = until + std::chrono::hours{1};
+  CHECK(leaked.at(until).when(nth<checkout_id>(2), second).state().leases->front().by ==
+        nth<checkout_id>(2));
 }
 
 }  // namespace resalehub::quota

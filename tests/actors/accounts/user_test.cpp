@@ -333,7 +333,8 @@ TEST_CASE("everybody may know a person's name and whether they sell") {
         R"({"id":")" + to_text(ann) +
             R"(","display_name":"Ann","created_at":"2026-01-01T12:00:00.000Z","seller":true,)"
             R"("avatar":null,"verification":{"email_verified":false,"phone_verified":false},)"
-            R"("rating":null,"buyer_rating":null,"seller_declaration":null})");
+            R"("rating":null,"buyer_rating":null,"seller_declaration":null,)"
+            R"("is_newcomer":true,"is_staff":false})");
   CHECK_FALSE(registering().ask(bob, read_public_profile{}).ok());
 }
 
@@ -627,6 +628,7 @@ TEST_CASE("golden bytes of user events decode") {
                        adopted_as_deleted{ann},
                        merged{bob},
                        seller_adopted{},
+                       first_order_completed{},
                        first_password_set{"new"},
                        app_added{7, 100},
                        app_removed{},

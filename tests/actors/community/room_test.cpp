@@ -194,11 +194,11 @@ TEST_CASE("the view of a room contains the last message and the viewer's unread 
           R"(","order_id":null},"last_message":{"id":")" + to_text(nth<message_id>(2)) +
           R"(","room_id":")" + to_text(self) + R"(","seq":2,"sender_id":")" + to_text(ann) +
           R"(","client_msg_id":"c","text":"Hello","created_at":"2026-01-01T12:00:00.000Z",)"
-          R"("version":1,"deleted":false,"image":null,"case_id":null},)"
+          R"("version":1,"deleted":false,"image":null,"case_id":null,"warnings":null},)"
           R"("last_seq":2,"read_seq":1,"unread":1,"muted":false,"archived":false,"blocked":false,)"
           R"("updated_at":"2026-01-01T12:00:00.000Z",)"
           R"("version":4,"partner_restricted":false,)"
-          R"("latest_offer_id":null,"latest_order_id":null})");
+          R"("latest_offer_id":null,"latest_order_id":null,"partner_is_fraud":false})");
   CHECK(quiet().view_for(ann).find(R"("last_message":null,"last_seq":0)") != std::string::npos);
 }
 
@@ -339,7 +339,8 @@ TEST_CASE("golden bytes of room events decode") {
        read_marked{bob, 1}, reported{noon}, report_scheduled{}, message_changed{},
        message_moderated{}, block_set{bob, true, 1}, preferences_set{bob, true, false},
        offer_linked{nth<offer_id>(1), noon}, order_linked{nth<order_id>(1)}, awaits_open_set{true},
-       adopted{self, about_bike, noon, true, {0, 1, 2}, 3}, message_adopted{}});
+       adopted{self, about_bike, noon, true, {0, 1, 2}, 3}, message_adopted{},
+       fraud_announced{bob}});
 }
 
 }  // namespace resalehub::room

@@ -89,6 +89,7 @@ TEST_CASE("all commands of the market in all phases") {
              {nth<user_id>(1), save_with_logo()},
              {staff_caller, add_logo},
              {operator_caller, note_import{}},
+             {staff_caller, set_throwaway_domains{}},
              {gateway_caller, claim_ownership{nth<user_id>(1)}},
              {gateway_caller, claim_ownership{nth<user_id>(2)}},
              {nth<user_id>(2), claim_ownership{nth<user_id>(2)}}}) ==
@@ -96,6 +97,7 @@ TEST_CASE("all commands of the market in all phases") {
         "save: not_found not_found\n"
         "add_picture: ok -\n"
         "note_import: - -\n"
+        "set_throwaway_domains: - -\n"
         "claim_ownership: ok -\n"
         "claim_ownership: ok gone\n"
         "claim_ownership: not_found not_found\n");

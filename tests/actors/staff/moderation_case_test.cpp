@@ -229,6 +229,21 @@ TEST_CASE("a case takes every transition of its table and no other", "[moderatio
   check_transitions<given_case>({given_case{self}}, commands);
 }
 
+TEST_CASE("the common decision does not publish a copy that has changed since", "[moderation]") {
+  const auto common = moderation::case_of(ann, 1);
+  const auto spam = [](std::uint32_t revision, const char* text) {
+    auto held = lamp_as(content_status::pending, revision, text);
+    held.rules.emplace_back(moderation::repeated_listing_rule);
+    return held;
+  };
+  const auto first = sent_as<update_copy>(given_case{self}.when(lamp, spam(1, "A lamp"))).at(0);
+  auto copy = given_case{self}.after(lamp, spam(1, "A lamp"));
+  const decide_copy approval{first.copy.number, choice(mo, outcome::approve)};
+  CHECK(sent_as<moderation::verdict>(copy.when(common, approval)).size() == 1);
+  CHECK(sent_as<moderation::verdict>(copy.after(lamp, spam(2, "A gun")).when(common, approval))
+            .empty());
+}
+
 TEST_CASE("golden bytes of moderation_case events decode", "[moderation]") {
   const ruling made{choice(mo, outcome::reject).body, mo, noon};
   check_golden<event>(
@@ -237,7 +252,8 @@ TEST_CASE("golden bytes of moderation_case events decode", "[moderation]") {
        reported{report_by(bob).complaint}, lease_changed{case_lease{mo, noon}}, decided{made},
        appealed{"Why?", noon}, upheld{made}, overturned{made}, verdict_sent{}, verdict_arrived{},
        closed{}, decision_awaited{bob}, reporters_answered{{bob}, report_outcome::kept},
-       restriction_imposed{nth<restriction::restriction_id>(1)}});
+       restriction_imposed{nth<restriction::restriction_id>(1)},
+       update_copy{{self, 2}, lamp_as(content_status::pending, 1), noon}});
 }
 
 }  // namespace resalehub::moderation_case

@@ -34,13 +34,14 @@ TEST_CASE("a word rule matches whole words in any spelling", "[moderation]") {
   CHECK_FALSE(holds(words, {content_kind::listing, "red"}));
 }
 
-TEST_CASE("contact details are distinguished from prices, sizes and dates", "[moderation]") {
-  const auto contact = rule_of(rule_type::contact_details);
-  for (const auto* text : {"ann@shop.example", "+49 (151) 234-5678", "WWW.shop.example",
-                           "https://shop.example", "DE89 3704 0044 0532"})
-    CHECK(holds(contact, {content_kind::question, text}));
-  for (const auto* text : {"2@4.50 each", "120 x 200 x 180 cm", "On 2027-03-01, 12:30"})
-    CHECK_FALSE(holds(contact, {content_kind::question, text}));
+TEST_CASE("a rule for newcomers spares everybody else", "[moderation]") {
+  auto contact = rule_of(rule_type::contact_details);
+  moderation::sample text{.kind = content_kind::question, .has_contact_details = true};
+  CHECK(holds(contact, text));
+  contact.details.newcomers_only = true;
+  CHECK_FALSE(holds(contact, text));
+  text.is_by_newcomer = true;
+  CHECK(holds(contact, text));
 }
 
 TEST_CASE("a known picture matches although a few bits differ", "[moderation]") {

@@ -415,6 +415,10 @@ TEST_CASE("golden bytes of checkout events decode") {
        clearing_started{},
        adopted{self, {begun().purchase, phase::completed, noon, group, paid().orders}, 9},
        adopted_open{self, begun().purchase, 4},
+       lease_asked{step_kind::replace_rival, nth<checkout_id>(9)},
+       lease_granted{true},
+       lease_refused{problem{code::too_much_reserved, "no"}},
+       decline_counted{},
        decline_noted{"generic_decline"}});
 }
 

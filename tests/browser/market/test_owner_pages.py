@@ -79,6 +79,12 @@ def test_the_checklist_leads_to_the_safeguards_and_the_history_names_them(market
     field(page, "Credit in EUR").fill("12.50")
     expect(page.get_by_text("you have advanced €12.50")).to_be_visible()
     page.get_by_label("Require a second factor").uncheck()
+    field(page, "Listings a day").fill("40")
+    page.get_by_label("List of domains").set_input_files(
+        {"name": "list.conf", "mimeType": "text/plain", "buffer": b"one.example\ntwo.example\n"})
+    expect(page.get_by_text("The list has 2 domains.")).to_be_visible()
+    button(page, "Remove the list").click()
+    expect(page.get_by_text("No list is loaded.")).to_be_visible()
     assert_accessible(page)
     save(page)
     saved = settings_of(market)["safeguards"]
@@ -89,6 +95,7 @@ def test_the_checklist_leads_to_the_safeguards_and_the_history_names_them(market
     expect(newest).to_contain_text("Olivia changed: Safeguards")
     newest.get_by_text("Details").click()
     expect(newest).to_contain_text("Safeguards › Credit for one person €12.50")
+    expect(newest).to_contain_text("Safeguards › New contacts 40")
 
 
 def test_the_look_is_previewed_and_then_shown_without_a_reload(market, page):

@@ -87,7 +87,7 @@ def test_held_messages_are_released_by_one_key_each(market, browse, figure):
     for page in (sam, bea):
         page.goto(f"/messages/{room['id']}")
     shows(bea, texts[0])
-    expect(sam.get_by_role("log").get_by_text("Hidden by moderation")).to_have_count(len(texts))
+    expect(sam.get_by_role("log").get_by_text("Waiting for a check")).to_have_count(len(texts))
 
     # Cases that were opened in the same millisecond wait in the order of their ids.
     def waiting():
@@ -112,6 +112,28 @@ def test_held_messages_are_released_by_one_key_each(market, browse, figure):
     expect(bea.get_by_role("textbox", name="Message")).to_be_visible()
 
 
+def test_a_switch_and_examples_make_rules(market, browse):
+    moderator = market.staff("moderator")
+    page = browse(moderator)
+    page.goto("/staff/rules")
+    switch = page.get_by_role("switch", name="Approve new listings")
+    rule = page.get_by_role("listitem").filter(has_text="Everything · Hold until checked · Listing")
+    switch.click()
+    expect(rule).to_contain_text("Approve new listings")
+    switch.click()
+    expect(rule).to_have_count(0)
+
+    click(page, "Use: Listings of newcomers")
+    expect(rule).to_contain_text("Only for newcomers")
+    expect(switch).not_to_be_checked()
+    rule.get_by_role("button", name="Edit").click()
+    page.get_by_label("Only for newcomers").uncheck()
+    click(page, "Save")
+    expect(switch).to_be_checked()
+    switch.click()
+    expect(rule).to_have_count(0)
+
+
 def test_support_gets_the_context_and_answers(market, browse):
     bea, desk = browse(market.person("Bea")), browse(market.staff("support"))
     bea.goto("/orders/missing")
@@ -131,5 +153,6 @@ def test_support_gets_the_context_and_answers(market, browse):
     shows(desk, "No requests.")
     bea.reload()
     shows(bea, "The link is incomplete.")
+    shows(bea, "Resale Hub staff")
     click(bea, "Mark as solved")
     shows(bea, "Solved")

@@ -11,8 +11,10 @@ from cryptography.hazmat.primitives.asymmetric import padding, rsa
 from cryptography.hazmat.primitives.hashes import SHA256
 
 from harness.client import Client
-from harness.codes import confirm, receive_code
+from harness.codes import Mailbox, confirm, receive_code
 from harness.identity_provider import node_with_provider
+from harness.market import change_market
+from harness.proof_of_work import prove_work
 from harness.receiver import Receiver, respond_with
 from harness.story import PASSWORD
 
@@ -51,6 +53,21 @@ def test_the_first_sign_in_creates_a_verified_account(market):
     assert api.post(LOGIN, visit(market, user["email"])).expect(200)["user"]["id"] == user["id"]
     api.post("/v1/auth/login", {"email": user["email"], "password": "x"}).expect(401)
     api.post(LOGIN, visit(market, "unverified@example.org")).expect_problem(403, "not_verified")
+
+
+def test_neither_a_reserved_name_nor_the_proof_of_work_ends_a_sign_up(node, market, request):
+    request.addfinalizer(lambda: change_market(node, safeguards={"on": False}))
+    change_market(node, safeguards={"on": True, "forms_per_hour": 0})
+    api, email = market.visitor(), "support@example.org"
+    step = api.post(LOGIN, visit(market, email)).expect_problem(403, "not_verified")["meta"]
+    mailbox = Mailbox(market, email)
+    sent = api.post("/v1/auth/otp", {"purpose": "sign_up", "email": email}).expect(202)
+    form = "/v1/auth/signup/oidc", step | {
+        "otp_id": sent["otp_id"], "code": mailbox.code(), "display_name": "Support"}
+    api.post_with_key(*form).expect_problem(403, "work_required")
+    user = api.post_with_key(*form, headers=prove_work(api)).expect(201)["user"]
+    assert api.get(f"/v1/users/{user['id']}").expect(200)["display_name"].startswith("#")
+    api.post(LOGIN, visit(market, email)).expect(200)
 
 
 @pytest.mark.parametrize("field", ["code", "state", "flow"])

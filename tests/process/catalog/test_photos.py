@@ -6,12 +6,12 @@ import re
 import struct
 
 import pytest
-from PIL import Image, ImageDraw
+from PIL import Image, ImageDraw, ImageOps
 
 from harness import colours
 from harness.colours import assert_colours, colours_of, quarters
 from harness.pictures import (decode, description, download, encode, grainy_photograph,
-                              peak_memory_mb, photograph, send_file, start_upload, upload)
+                              peak_memory_mb, photograph, qr_code, send_file, start_upload, upload)
 from harness.story import Market
 
 WEBP = {"Accept": "image/avif,image/webp,image/*,*/*;q=0.8"}  # as browsers send it
@@ -207,3 +207,34 @@ def test_round_corners_cost_about_as_much_as_square_ones(seller):
                        for one in (opaque, rounded))
         assert decode(cut).width == width and decode(cut).getpixel((0, 0))[3] == 0
         assert len(cut) < 1.2 * len(square)
+
+
+# -- QR codes --------------------------------------------------------------------------------------
+
+
+def has_qr_code(seller, image, kind="PNG"):
+    picture = upload(seller, encode(image, kind))
+    state = seller.market.operator().get(f"/admin/entities/{picture['id']}").json["state"]
+    return state["manifest"].get("has_qr_code")
+
+
+def test_qr_code_is_found_when_turned_inverted_or_transparent(seller):
+    photo = photograph().resize((640, 480))
+    assert not has_qr_code(seller, photo, "JPEG")
+    photo.paste(qr_code(150).rotate(20, Image.BICUBIC, expand=True, fillcolor=255), (300, 100))
+    assert has_qr_code(seller, photo, "JPEG")
+    inverted = ImageOps.invert(qr_code())
+    assert has_qr_code(seller, inverted)
+    black = Image.new("RGB", inverted.size)
+    black.putalpha(inverted)
+    assert has_qr_code(seller, black)
+
+
+@pytest.mark.parametrize("step", [8, 80], ids=["too many marks", "too many steps"])
+def test_search_for_a_qr_code_ends_on_a_sheet_of_corner_marks(seller, step):
+    mark = qr_code(29).crop((3, 3, 11, 11)).resize((step, step), Image.NEAREST)
+    sheet = Image.new("L", (960, 960))
+    for x in range(0, 960, step):
+        for y in range(0, 960, step):
+            sheet.paste(mark, (x, y))
+    assert not has_qr_code(seller, sheet)

@@ -83,3 +83,15 @@ def download(client, picture, width=1600, accept="*/*"):
     response = client.get(f"{picture['url']}?width={width}", headers={"Accept": accept})
     assert response.status == 200, response
     return response.body
+
+
+def qr_code(side: int = 232) -> Image.Image:
+    """Returns the QR code of "pay.example", black on white, with its margin."""
+    rows = [0x1fd87f, 0x104e41, 0x17475d, 0x174a5d, 0x17555d, 0x105441, 0x1fd57f, 0x000a00,
+            0x0fe931, 0x1a30f5, 0x02da8e, 0x158f8c, 0x0e63e8, 0x001433, 0x1fd30e, 0x1056a7,
+            0x175d71, 0x1751d8, 0x175100, 0x105b8c, 0x1fc742]
+    code = Image.new("L", (29, 29), 255)
+    for y, row in enumerate(rows):
+        for x, bit in enumerate(f"{row:021b}"):
+            code.putpixel((x + 4, y + 4), 0 if bit == "1" else 255)
+    return code.resize((side, side), Image.NEAREST)

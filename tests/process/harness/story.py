@@ -5,6 +5,7 @@ import weakref
 
 from harness.client import Client, RetryingClient, fresh_key
 from harness.live import Live
+from harness.proof_of_work import post_with_work
 from harness.waiting import wait_until
 
 PASSWORD = "correct horse battery staple"
@@ -86,7 +87,7 @@ class Person:
         self.name = name
         self.email = email or f"{uuid.uuid4().hex}@example.org"
         self.api = market.client_class(market.http)
-        self.session = self.api.post_with_key("/v1/auth/signup", {
+        self.session = post_with_work(self.api, "/v1/auth/signup", {
             "email": self.email, "password": PASSWORD, "display_name": name}).expect(201)
         self.use_session(self.session)
 

@@ -15,12 +15,15 @@ from harness.sellers import BUSINESS, KINDS_ON, declare
 from harness.story import euros
 from money.deals import Deal, sell_parcel
 
+# The tests sign up many people, who list the same parcel many times.
+GUARDS = {"on": True, "staff_second_factor": False, "spam_holds": False, "forms_per_hour": 10_000}
+
 
 @pytest.fixture(scope="module")
 def node(clock):
-    options = clock.TRUSTED | {"cluster.partitions": 4, "safeguards.enabled": True}
+    options = clock.TRUSTED | {"cluster.partitions": 4}
     with Node(options, clock=clock) as running:
-        change_market(running, duties=KINDS_ON)
+        change_market(running, duties=KINDS_ON, safeguards=GUARDS)
         yield running
 
 
@@ -108,9 +111,8 @@ def test_postage_above_the_whole_credit_is_refunded_label_by_label(
     deal.scan("return", "accepted", "delivered")
     deal.wait_for("return_shipped")
     owe_two_labels(seller, buyer)
-    guards = {"on": True, "staff_second_factor": False}
-    request.addfinalizer(lambda: change_market(node, safeguards=guards))
-    change_market(node, safeguards=guards | {"credit": 2000})
+    request.addfinalizer(lambda: change_market(node, safeguards=GUARDS))
+    change_market(node, safeguards=GUARDS | {"credit": 2000})
     deal.act(seller, "receive-return", {"restock": True}).expect(200)
     # The first write-off includes the commission of 1.49 on the part that waits.
     for waiting in 2 * 1490, 1490 - 149:

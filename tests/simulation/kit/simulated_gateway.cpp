@@ -31,8 +31,10 @@ problem crashed_node_problem() { return {code::shard_unavailable, "the node has 
 
 class simulated_gateway::parts final : entity_router, node_status {
  public:
-  parts(simulated_cluster& cluster, const options& set, market::settings_copy& settings)
+  parts(simulated_cluster& cluster, const options& set, market::settings_copy& settings,
+        machine_number home)
       : cluster_(cluster),
+        home_(home),
         gateway_(make_options(set),
                  {.entities = *this,
                   .clock = *cluster.at(1).clock,
@@ -67,16 +69,15 @@ class simulated_gateway::parts final : entity_router, node_status {
     made.carrier = carrier_.get();
     return made;
   }
-  /// The gateway gets the pushes of the first machine's node.
   void follow_pushes() {
-    auto& first = cluster_.at(1);
-    if (!first.running || std::exchange(followed_, first.generation) == first.generation) return;
+    auto& home = cluster_.at(home_);
+    if (!home.running || std::exchange(followed_, home.generation) == home.generation) return;
     gateway_.pushes().on_pushes_lost();
     const std::weak_ptr weak = pushes_;
-    first.running->watchers.on_push = [weak](const push& one) {
+    home.running->watchers.on_push = [weak](const push& one) {
       if (const auto sink = weak.lock()) (*sink)->publish({one});
     };
-    first.running->watchers.on_loss = [weak] {
+    home.running->watchers.on_loss = [weak] {
       if (const auto sink = weak.lock()) (*sink)->on_pushes_lost();
     };
   }
@@ -118,7 +119,9 @@ class simulated_gateway::parts final : entity_router, node_status {
   void count_request(std::string_view, std::string_view, int, std::int64_t) override {}
 
   simulated_cluster& cluster_;
-  seeded_entropy entropy_{random_stream{cluster_.options().seed, "gateway"}};
+  machine_number home_;
+  seeded_entropy entropy_{random_stream{
+      cluster_.options().seed, home_ == 1 ? "gateway" : "gateway " + std::to_string(home_)}};
   shared_partition_map map_{cluster_.options().partitions};
   std::unique_ptr<external_port> carrier_ = make_sandbox_carrier_port(*this);
   boost::asio::io_context loop_;
@@ -126,12 +129,12 @@ class simulated_gateway::parts final : entity_router, node_status {
   std::set<std::shared_ptr<void>> sinks_;
   gateway gateway_;
   std::shared_ptr<push_sink*> pushes_ = std::make_shared<push_sink*>(&gateway_.pushes());
-  std::uint64_t followed_ = 0;  ///< the generation of that node
+  std::uint64_t followed_ = 0;  ///< the generation of the node on `home_`
 };
 
 simulated_gateway::simulated_gateway(simulated_cluster& cluster, const options& set,
-                                     market::settings_copy& settings)
-    : parts_(std::make_unique<parts>(cluster, set, settings)) {}
+                                     market::settings_copy& settings, machine_number home)
+    : parts_(std::make_unique<parts>(cluster, set, settings, home)) {}
 
 simulated_gateway::~simulated_gateway() = default;
 

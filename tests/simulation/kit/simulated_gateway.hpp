@@ -11,8 +11,9 @@ namespace resalehub::simulation {
 
 class simulated_gateway {
  public:
-  simulated_gateway(simulated_cluster& cluster, const options& set,
-                    market::settings_copy& settings);
+  /// It gets the pushes of the node on `home`, which no other gateway may have.
+  simulated_gateway(simulated_cluster& cluster, const options& set, market::settings_copy& settings,
+                    machine_number home = 1);
   ~simulated_gateway();
 
   /// A path below /admin or /sandbox goes to the admin listener. `on_response` is called once.

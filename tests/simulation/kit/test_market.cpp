@@ -89,7 +89,7 @@ std::shared_ptr<const route_response> market_client::start(http_method method,
   const auto mark = path.find('?');
   request.path = path.substr(0, mark);
   if (mark != std::string::npos) request.query = path.substr(mark + 1);
-  request.remote_address = "192.0.2.1";
+  request.remote_address = network_address;
   request.request_id = "req_" + std::to_string(++market_->keys_);
   request.fields = {{"idempotency-key", request.request_id}};
   if (!token_.empty()) request.fields.emplace_back("authorization", "Bearer " + token_);
@@ -123,8 +123,11 @@ test_market::test_market(const market_options& given)
                     .absent_machines = {},
                     .has_chains = given.has_chains,
                     .flaky = given.flaky,
-                    .settings = &settings}),
-      gateway_(cluster(), set, settings) {
+                    .settings = &settings}) {
+  if (given.gateways < 1 || given.gateways > given.machines)
+    fail("a market needs a gateway, and at most one for each machine");
+  for (machine_number home = 1; home <= given.gateways; ++home)
+    gateways_.emplace_back(cluster(), set, settings, home);
   cluster().environment().has_watchers = true;
   cluster().webhook_receiver().respond = [](const std::string&, const std::string&) {
     webhook::outcome accepted{};
@@ -135,7 +138,7 @@ test_market::test_market(const market_options& given)
 
 void test_market::attempt(const http_request& request,
                           const std::shared_ptr<route_response>& response) {
-  gateway_.send(request, [=, this](const http_response& got) {
+  gateways_[attempts_++ % gateways_.size()].send(request, [=, this](const http_response& got) {
     response->body = json::parse(got.body, nullptr, false);
     if (got.status < 400 ||
         (got.status < 500 && response->body["code"] != "idempotency_in_progress")) {

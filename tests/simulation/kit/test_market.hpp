@@ -3,6 +3,7 @@
 /// client does (docs/internals/fault-injection.md). Every failure throws `cluster_failure`. One
 /// thread.
 
+#include <deque>
 #include <nlohmann/json.hpp>
 
 #include "actors/verify/report.hpp"
@@ -21,6 +22,8 @@ struct market_options {
   /// Options of the gateway and the market, such as {"safeguards.enabled", "true"}.
   std::vector<std::pair<std::string, std::string>> options = {};
   std::uint32_t machines = 3;
+  /// From 1 to `machines`. They get the requests, and the repetitions of each, in turn.
+  std::uint32_t gateways = 1;
 };
 
 struct route_response {
@@ -57,6 +60,7 @@ class market_client {
   route_response finish(const std::shared_ptr<const route_response>& response);
 
   std::string id;  ///< empty for a visitor or an operator
+  std::string network_address = "192.0.2.1";
 
  private:
   friend class test_market;
@@ -84,7 +88,7 @@ class test_market : private market_setup, public test_cluster {
   market_client sign_up(const std::string& name);
   /// A visitor, who is the operator on paths below /admin and /sandbox.
   market_client visitor() { return market_client{*this}; }
-  simulated_gateway& gateway() { return gateway_; }
+  simulated_gateway& gateway() { return gateways_.front(); }
 
   /// Runs until no message waits and no timer is due within ten seconds. While a message is held or
   /// a kind is down, it runs for a second instead.
@@ -99,7 +103,8 @@ class test_market : private market_setup, public test_cluster {
   void attempt(const http_request& request, const std::shared_ptr<route_response>& response);
   bool is_at_rest();
 
-  simulated_gateway gateway_;
+  std::deque<simulated_gateway> gateways_;
+  std::uint64_t attempts_ = 0;
   std::uint64_t keys_ = 0;
 };
 

@@ -11,11 +11,6 @@
 namespace resalehub::simulation {
 namespace {
 
-std::string variable_or(const char* name, const char* otherwise) {
-  const auto* value = std::getenv(name);
-  return value != nullptr ? value : otherwise;
-}
-
 std::set<std::string> messages_between_entities() {
   // A user's entity sends as its person, so `senders` cannot tell these from a client's commands.
   const std::set<std::string_view> of_users{"standing_notice", "update_contact",

@@ -50,6 +50,24 @@ void declined_card(small_shop& s) {
   expect_status(s.buyer, checkout, "expired");
 }
 
+void hoarding(small_shop& s) {
+  auto owner = s.hire("owner", "administrator");
+  const json all{{"listing_id", s.sell({{"quantity", 4}})}, {"quantity", 4}};
+  set_safeguards(s.market, {{"unpaid_pieces", 4}, {"declines_per_hour", 1}});
+  const auto first = s.check_out(all);
+  s.buyer.post(first + "/reserve");
+  const auto second = s.check_out(all);
+  fail_to_pay(s, second, "pm_card_visa_chargeDeclined");
+  expect_status(s.buyer, first, "cancelled");
+  const auto more = s.check_out({{"listing_id", s.listing}, {"quantity", 1}});
+  s.buyer.finish(s.buyer.start(http_method::post, more + "/reserve", json::object()))
+      .expect("/code", "too_much_reserved");
+  s.pay(second);
+  s.buyer.post(more + "/reserve");
+  owner.post("/v1/admin/users/" + s.buyer.id + "/ban", {{"reason", "fraud"}});
+  s.seller.get("/v1/listings/" + s.listing).expect("/available", 2);
+}
+
 void second_step(small_shop& s) {
   const auto checkout = s.check_out({{"cart_id", fill_cart(s)}});
   fail_to_pay(s, checkout, "pm_card_authenticationRequired");
@@ -341,6 +359,24 @@ void moderation(small_shop& s) {
   moderator.get("/v1/admin/cases").expect("/data", json::array());
 }
 
+void spam(small_shop& s) {
+  auto moderator = s.hire("moderator", "moderator");
+  set_safeguards(s.market);
+  const auto messages =
+      "/v1/rooms/" + s.buyer.post("/v1/rooms", {{"listing_id", s.listing}}).id() + "/messages";
+  const auto* link = "Is it the one at https://example.com/bicycle?";
+  for (const auto* key : {"one", "two"})
+    s.buyer.post(messages, {{"client_msg_id", key}, {"text", link}});
+  s.seller.get(messages).expect("/data/0/text", "").expect("/data/1/text", "");
+  const auto path = "/v1/admin/cases/" +
+                    moderator.get("/v1/admin/cases").expect("/data/0/copies", 2).at("/data/0/id");
+  moderator.post(path + "/claim");
+  moderator.post(path + "/decide", {{"decision", "approve"}});
+  s.market.skip({});
+  s.seller.get(messages).expect("/data/0/text", link).expect("/data/1/text", link);
+  moderator.get("/v1/admin/cases").expect("/data", json::array());
+}
+
 void ban(small_shop& s) {
   auto moderator = s.hire("moderator", "moderator");
   s.seller.post("/v1/carts");
@@ -384,6 +420,7 @@ const std::vector<market_story>& market_stories() {
       {"moderation", stories::moderation},
       {"ban", stories::ban},
       {"deletion", stories::deletion},
+      {"hoarding", stories::hoarding},
       {"second_step", stories::second_step},
       {"guest_cart", stories::guest_cart},
       {"debt", stories::debt},
@@ -392,8 +429,23 @@ const std::vector<market_story>& market_stories() {
       {"notice", stories::notice},
       {"advertising", stories::advertising},
       {"tax_data", stories::tax_data},
+      {"spam", stories::spam},
   };
   return all;
+}
+
+std::string variable_or(const char* name, const char* otherwise) {
+  const auto* value = std::getenv(name);
+  return value != nullptr ? value : otherwise;
+}
+
+void set_safeguards(test_market& market, const nlohmann::json& other) {
+  auto settings = market.visitor().get("/admin/market").body;
+  settings["safeguards"] = {{"on", true},
+                            {"staff_second_factor", false},
+                            {"forms_per_hour", 10'000}};
+  settings["safeguards"].update(other);
+  market.visitor().put("/admin/market", settings);
 }
 
 small_shop::small_shop(test_market& of) : market(of) {

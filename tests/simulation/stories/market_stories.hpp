@@ -5,6 +5,13 @@
 
 namespace resalehub::simulation {
 
+/// Returns the value of an environment variable.
+std::string variable_or(const char* name, const char* otherwise);
+
+/// Turns the safeguards on, in which `other` replaces fields. Staff need no second factor, and
+/// sign-ups no proof of work.
+void set_safeguards(test_market& market, const nlohmann::json& other = nlohmann::json::object());
+
 /// A seller with a listing of two pieces at 40 euros, and a buyer.
 struct small_shop {
   explicit small_shop(test_market& market);

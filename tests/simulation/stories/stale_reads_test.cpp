@@ -62,6 +62,14 @@ TEST_CASE("a buyer sees nothing that only a deposed leader believes") {
     asked = depose_leader(market, s.listing, [&] { ask(s.seller, post, listing + "/resume"); });
     add().expect("/lines/0/quantity", 1);
   }
+  SECTION("not a checkout at an old price, with the safeguards") {
+    set_safeguards(market);
+    asked = depose_leader(market, s.listing, [&] {
+      ask(s.seller, patch, listing, {{"price", euro_cents(5000)}});
+    });
+    ask(s.buyer, post, "/v1/checkouts", {{"listing_id", s.listing}, {"quantity", 1}})
+        .expect("/totals/items", euro_cents(5000));
+  }
   SECTION("not a checkout of an old cart") {
     add();
     asked = depose_leader(market, cart, add);

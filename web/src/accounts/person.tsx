@@ -3,6 +3,7 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router-dom';
 
 import { listingsQuery, personQuery, useFirstCursor, useMe } from '../api/queries';
+import { PersonMark } from '../community/marks';
 import { useStorefront } from '../market/storefront';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
@@ -37,6 +38,7 @@ export default function Person() {
                 <p className="quiet">
                   {t.person.since({ date: formatDate(created_at, { month: 'long', year: 'numeric' }) })}
                 </p>
+                <PersonMark id={id} />
                 <Verified {...verification} />
                 {me?.id !== id && (
                   <div className="buttons">

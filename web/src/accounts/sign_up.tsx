@@ -40,13 +40,20 @@ export default function SignUp() {
   );
 }
 
+interface SignUpProps {
+  next: string;
+  onDone?: () => void;
+  /** The token of the setup link, which exempts the first owner from the safeguards. */
+  setupToken?: string | null;
+}
+
 /** Leads to the address `next` afterwards. In a dialog it calls `onDone` instead, and has no link to the sign-in. */
-export function SignUpForm({ next, onDone }: { next: string; onDone?: () => void }) {
+export function SignUpForm({ next, onDone, setupToken }: SignUpProps) {
   const t = useTexts();
   const navigate = useNavigate();
   const toAccept = useRequiredPages();
   const methods = useMethods();
-  const invitation = useSearchParams()[0].get('invitation') ?? undefined;
+  const invitation = useSearchParams()[0].get('invitation') ?? setupToken ?? undefined;
   const [step, setStep] = useState<{ values: Record<string, string>; sent: SentCode }>();
   const locale = currentLanguage();
   async function signUp({ email = '', password = '', display_name = '' }: Record<string, string>, entry?: CodeEntry) {

@@ -2,7 +2,7 @@
 import createClient from 'openapi-fetch';
 
 import { currentTexts } from '../texts/language';
-import { factorPrompt, proofPrompt } from './prompts';
+import { factorPrompt, proofPrompt, workPrompt } from './prompts';
 import type { paths } from './schema';
 import { fetchWithSession, hasProblem } from './session';
 
@@ -62,7 +62,8 @@ async function sendKeyed(request: Request): Promise<Response> {
     const response = await fetchWithSession(request).catch(() => undefined);
     const isFinal =
       response && !unanswered.has(response.status) && !(await hasProblem(response, 'idempotency_in_progress'));
-    if (isFinal && response.status !== 401) storage.removeItem(name);
+    // An earlier attempt with a proof of work may have succeeded, so that refusal keeps the key.
+    if (isFinal && response.status !== 401 && !(await hasProblem(response, 'work_required'))) storage.removeItem(name);
     if (isFinal || response?.status === 429) return response;
     const wait = waitsMs[attempt];
     if (wait === undefined) {
@@ -92,6 +93,11 @@ async function send(request: Request): Promise<Response> {
 
 async function sendWithProof(request: Request): Promise<Response> {
   let response = await send(request.clone());
+  const solution = (await hasProblem(response, 'work_required')) && (await workPrompt.ask());
+  if (solution) {
+    request.headers.set('Altcha', solution);
+    response = await send(request.clone());
+  }
   if ((await hasProblem(response, 'proof_required')) && (await proofPrompt.ask()))
     response = await send(request.clone());
   return (await hasProblem(response, 'second_factor_required')) && (await factorPrompt.ask())
@@ -129,7 +135,10 @@ export async function bodyOf<T>(call: Promise<{ data?: T; error?: unknown; respo
   const { data, error, response } = await call;
   nameDeletedPeople(data);
   if (response.ok) return data as T;
-  const body = (typeof error === 'object' && error !== null ? error : {}) as Partial<Problem>;
+  const body = (typeof error === 'object' && error !== null ? error : {}) as Partial<Problem> & {
+    retry_after_ms?: number;
+  };
+  const meta = { ...body.meta, retry_after_ms: body.retry_after_ms };
   refusal = `${new Date().toISOString()} ${new URL(response.url, location.origin).pathname}: ${body.code ?? response.status}`;
-  throw new Problem(response.status, body.code ?? 'internal', body.detail, body.errors, body.meta);
+  throw new Problem(response.status, body.code ?? 'internal', body.detail, body.errors, meta);
 }

@@ -6,6 +6,7 @@ import { useSyncExternalStore } from 'react';
 
 import { api, bodyOf, Problem } from './client';
 import { exclusively } from './session';
+import { hasPrivateData } from './text_checks';
 import type { Message } from './types';
 
 export interface WaitingMessage {
@@ -17,6 +18,8 @@ export interface WaitingMessage {
   created_at: string;
   /** The problem code if the server has refused the message. Only the sender can send it again. */
   refusal?: string;
+  /** `due`: the text is checked for private data first. `found`: the message waits for the sender to confirm it. */
+  check?: 'due' | 'found';
 }
 
 const key = 'outbox';
@@ -41,13 +44,13 @@ export function discardMessage(id: string) {
   write(read().filter((one) => one.client_msg_id !== id));
 }
 
-export function postMessage(sender_id: string, room_id: string, text: string, image?: string) {
+export function postMessage(message: Omit<WaitingMessage, 'client_msg_id' | 'created_at'>) {
   const client_msg_id = `web-${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 12)}`;
-  write([...read(), { client_msg_id, sender_id, room_id, text, image, created_at: new Date().toISOString() }]);
-  void sendWaitingMessages(sender_id);
+  write([...read(), { ...message, client_msg_id, created_at: new Date().toISOString() }]);
+  void sendWaitingMessages(message.sender_id);
 }
 export function postAgain(message: WaitingMessage) {
-  update(message.client_msg_id, { refusal: undefined });
+  update(message.client_msg_id, { refusal: undefined, check: undefined });
   void sendWaitingMessages(message.sender_id);
 }
 
@@ -56,10 +59,14 @@ export function sendWaitingMessages(sender_id: string): Promise<void> {
   clearTimeout(retry);
   return exclusively('resalehub.outbox', async () => {
     for (;;) {
-      const next = read().find((one) => one.sender_id === sender_id && !one.refusal);
+      const next = read().find((one) => one.sender_id === sender_id && !one.refusal && one.check !== 'found');
       if (!next) return;
       const { client_msg_id, image } = next;
       const text = next.text || undefined;
+      if (text && next.check) {
+        update(client_msg_id, { check: (await hasPrivateData(text)) ? 'found' : undefined });
+        continue;
+      }
       try {
         const params = { path: { id: next.room_id } };
         const sent = await bodyOf(

@@ -1,8 +1,8 @@
 /** Lets requests and actions wait for a dialog that the shell shows over the page. */
 import { useSyncExternalStore } from 'react';
 
-function makePrompt() {
-  let waiting: ((isDone: boolean) => void)[] = [];
+function makePrompt<Outcome = true>() {
+  let waiting: ((outcome: Outcome | false) => void)[] = [];
   const listeners = new Set<() => void>();
   const notifyListeners = () => listeners.forEach((listener) => listener());
   function subscribe(listener: () => void) {
@@ -12,12 +12,12 @@ function makePrompt() {
   return {
     /** Returns false if the person closes the dialog. */
     ask: () =>
-      new Promise<boolean>((resolve) => {
+      new Promise<Outcome | false>((resolve) => {
         waiting.push(resolve);
         notifyListeners();
       }),
-    finish(isDone: boolean) {
-      for (const resolve of waiting) resolve(isDone);
+    finish(outcome: Outcome | false) {
+      for (const resolve of waiting) resolve(outcome);
       waiting = [];
       notifyListeners();
     },
@@ -29,6 +29,8 @@ function makePrompt() {
 export const proofPrompt = makePrompt();
 /** For one that was refused with `second_factor_required`. */
 export const factorPrompt = makePrompt();
+/** For one that was refused with `work_required`. The outcome is the value of the header Altcha. */
+export const workPrompt = makePrompt<string>();
 export const signInPrompt = makePrompt();
 
 let holds = 0;

@@ -212,6 +212,10 @@ export function useLiveAccount() {
       'cart.updated': 'cart',
     }[message.type];
     if (key) reloadAccountData(key);
+    if (message.type === 'notification.new' && message.data?.type === 'room.fraud_warning') {
+      reloadAccountData('rooms');
+      void queryClient.resetQueries({ queryKey: ['messages'] }); // a reload would keep the earlier pages
+    }
     if ([...interruptions, 'order.updated', 'payout.updated', 'payout_account.updated'].includes(message.type))
       reloadAccountData('money');
   });

@@ -272,6 +272,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/cases/{id}/copies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_cases_id_copies"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/cases/{id}/decide": {
         parameters: {
             query?: never;
@@ -1344,6 +1360,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/throwaway-domains": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_throwaway_domains"];
+        put: operations["put_v1_admin_throwaway_domains"];
+        post?: never;
+        delete: operations["delete_v1_admin_throwaway_domains"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/users": {
         parameters: {
             query?: never;
@@ -2032,6 +2064,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/auth/verify-email": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_auth_verify_email"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/campaigns": {
         parameters: {
             query?: never;
@@ -2344,6 +2392,22 @@ export interface paths {
             cookie?: never;
         };
         get: operations["get_v1_categories"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/challenge": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_challenge"];
         put?: never;
         post?: never;
         delete?: never;
@@ -5216,6 +5280,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/text-checks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_text_checks"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/unsubscribe/{token}": {
         parameters: {
             query?: never;
@@ -6944,6 +7024,13 @@ export interface components {
             payout_checks: boolean;
             bundle_recount: boolean;
             staff_second_factor: boolean;
+            reserved_names: boolean;
+            spam_holds: boolean;
+            mixed_pages: boolean;
+            contacts_per_day: number;
+            unpaid_pieces: number;
+            forms_per_hour: number;
+            declines_per_hour: number;
         };
         market_safeguard_settings_request: {
             on?: boolean;
@@ -6953,6 +7040,13 @@ export interface components {
             payout_checks?: boolean;
             bundle_recount?: boolean;
             staff_second_factor?: boolean;
+            reserved_names?: boolean;
+            spam_holds?: boolean;
+            mixed_pages?: boolean;
+            contacts_per_day?: number;
+            unpaid_pieces?: number;
+            forms_per_hour?: number;
+            declines_per_hour?: number;
         };
         market_seller_kind_duty: {
             on: boolean;
@@ -7083,6 +7177,7 @@ export interface components {
             allowed_decisions: ("approve" | "request_changes" | "reject" | "remove" | "warn" | "suspend")[];
             restriction_id: string | null;
             waiting_notices: number;
+            copies: number;
         };
         money: {
             amount: number;
@@ -7465,6 +7560,8 @@ export interface components {
             new_listings: number;
             listings_sold_soon: number;
             listings_sold_undated: number;
+            held: number;
+            held_released: number;
         };
         overview_view: {
             by: "day" | "week" | "month";
@@ -7702,6 +7799,8 @@ export interface components {
             answer_status: "approved" | "pending" | "changes_requested" | "rejected";
             version: number;
             allowed_actions: string[];
+            warnings: ("link" | "qr_code" | "contact_data" | "contact_request" | "outside_payment")[];
+            answer_warnings: ("link" | "qr_code" | "contact_data" | "contact_request" | "outside_payment")[];
         };
         rated_seller: {
             id: string;
@@ -7829,6 +7928,7 @@ export interface components {
             deleted: boolean;
             image: string | null;
             case_id: string | null;
+            warnings: ("link" | "qr_code" | "contact_data" | "contact_request" | "outside_payment")[] | null;
         };
         room_open_body_request: {
             listing_id?: string | null;
@@ -7861,6 +7961,7 @@ export interface components {
             partner_restricted: boolean;
             latest_offer_id: string | null;
             latest_order_id: string | null;
+            partner_is_fraud: boolean;
         };
         rule_book_edit_body_request: {
             name?: string | null;
@@ -7869,6 +7970,7 @@ export interface components {
             action?: ("allow" | "flag" | "hold" | "block") | null;
             values?: (string[] | null) | null;
             per_hour?: (number | null) | null;
+            newcomers_only?: (boolean | null) | null;
         };
         rule_book_rule: {
             id: string;
@@ -7878,6 +7980,7 @@ export interface components {
             action: "allow" | "flag" | "hold" | "block";
             values: string[] | null;
             per_hour: number | null;
+            newcomers_only: boolean | null;
         };
         rule_book_rule_details_request: {
             name: string;
@@ -7886,6 +7989,7 @@ export interface components {
             action: "allow" | "flag" | "hold" | "block";
             values?: string[] | null;
             per_hour?: number | null;
+            newcomers_only?: boolean | null;
         };
         rule_book_view: {
             data: components["schemas"]["rule_book_rule"][];
@@ -8254,6 +8358,12 @@ export interface components {
             deadline_at: string | null;
             kept_until: string | null;
         };
+        text_check: {
+            warnings: ("link" | "qr_code" | "contact_data" | "contact_request" | "outside_payment")[];
+        };
+        throwaway_domain_count: {
+            count: number;
+        };
         ticket_view: {
             ticket: string;
             expires_in: number;
@@ -8391,6 +8501,8 @@ export interface components {
             rating: components["schemas"]["rating"] | null;
             buyer_rating: components["schemas"]["rating"] | null;
             seller_declaration: components["schemas"]["user_seller_declaration"] | null;
+            is_newcomer: boolean;
+            is_staff: boolean;
         };
         user_refresh_body_request: {
             refresh_token?: string | null;
@@ -8450,6 +8562,9 @@ export interface components {
             vacation_until: string | null;
             version: number;
             allowed_actions: string[];
+        };
+        verification_link_body_request: {
+            secret: string;
         };
         visitor_mail_contact: {
             email: string;
@@ -8542,6 +8657,19 @@ export interface components {
             added_at: string;
             alert: components["schemas"]["wishlist_alert_settings"];
             added_buyer_price: components["schemas"]["money"] | null;
+        };
+        work_challenge: {
+            parameters: components["schemas"]["work_parameters"];
+            signature: string;
+        };
+        work_parameters: {
+            algorithm: string;
+            cost: number;
+            keyLength: number;
+            keyPrefix: string;
+            nonce: string;
+            salt: string;
+            expiresAt: number;
         };
     };
     responses: never;
@@ -9176,6 +9304,45 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["moderation_case_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_cases_id_copies: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["moderation_case_view"][];
+                        page: {
+                            next_cursor: string | null;
+                            prev_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
                 };
             };
             400: {
@@ -11567,6 +11734,85 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_throwaway_domains: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["throwaway_domain_count"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    put_v1_admin_throwaway_domains: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["throwaway_domain_count"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    delete_v1_admin_throwaway_domains: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_admin_users: {
         parameters: {
             query?: {
@@ -12980,6 +13226,7 @@ export interface operations {
             query?: never;
             header: {
                 "Idempotency-Key": string;
+                Altcha?: string;
             };
             path?: never;
             cookie?: never;
@@ -13013,6 +13260,7 @@ export interface operations {
             query?: never;
             header: {
                 "Idempotency-Key": string;
+                Altcha?: string;
             };
             path?: never;
             cookie?: never;
@@ -13030,6 +13278,35 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["session_view"] | components["schemas"]["cookie_session_view"];
                 };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_auth_verify_email: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["verification_link_body_request"];
+            };
+        };
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             400: {
                 headers: {
@@ -13865,6 +14142,33 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["category_list"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_challenge: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["work_challenge"];
                 };
             };
             400: {
@@ -18067,6 +18371,7 @@ export interface operations {
             query?: never;
             header: {
                 "Idempotency-Key": string;
+                Altcha?: string;
             };
             path?: never;
             cookie?: never;
@@ -21023,6 +21328,37 @@ export interface operations {
             };
         };
     };
+    post_v1_text_checks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["room_edit_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["text_check"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_unsubscribe_token: {
         parameters: {
             query?: never;
@@ -21363,6 +21699,7 @@ export interface operations {
             query?: never;
             header: {
                 "Idempotency-Key": string;
+                Altcha?: string;
             };
             path?: never;
             cookie?: never;

@@ -13,7 +13,7 @@ export interface ServedData {
   chosen_listings?: Listing[];
   listing?: Listing;
   person?: Schemas['user_public_profile'];
-  /** Of the listing, if the market asks for the kinds of sellers. */
+  /** Of the listing. */
   seller?: Schemas['user_public_profile'];
   listings?: ListingPage;
   seller_reviews?: ReviewPage;

@@ -29,6 +29,7 @@ export type Listing = Schemas['listing_view'];
 export type ListingDetails = Omit<Schemas['listing_create_body_request'], 'quantity'>;
 export type Offer = Schemas['offer_view'];
 export type Message = Schemas['room_message'];
+export type DangerSign = NonNullable<Message['warnings']>[number];
 export type NotificationPreferences = Schemas['inbox_preferences'];
 export type Order = Schemas['order_view'];
 export type Question = Schemas['question_view'];

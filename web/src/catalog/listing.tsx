@@ -9,6 +9,7 @@ import { api, bodyOf } from '../api/client';
 import { listingsQuery, useListing, useMe } from '../api/queries';
 import { noteSeen } from '../api/recently_seen';
 import type { Listing } from '../api/types';
+import { PersonMark } from '../community/marks';
 import { pathTo, translate } from '../market/storefront';
 import { formatDate, formatMoney } from '../texts/format';
 import { textOf, useTexts } from '../texts/language';
@@ -109,6 +110,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
             <dd>
               <Link to={`/people/${listing.seller_id}`}>{listing.seller.display_name}</Link>
               <Rating of={listing.seller.rating} />
+              <PersonMark id={listing.seller_id} />
             </dd>
           </div>
           {listing.location?.place && (

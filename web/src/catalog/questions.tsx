@@ -2,9 +2,12 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 
-import { api, bodyOf, keyed } from '../api/client';
+import { api, bodyOf, keyed, Problem } from '../api/client';
 import { useMe } from '../api/queries';
+import { hasPrivateData } from '../api/text_checks';
 import type { Listing, Question, QuestionPage } from '../api/types';
+import { useCaution } from '../community/caution';
+import { DangerNote, PersonMark } from '../community/marks';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
@@ -29,6 +32,8 @@ export function Questions({ listing, isOwn }: { listing: Listing; isOwn: boolean
     },
   );
   const reload = () => client.invalidateQueries({ queryKey: key });
+  // A listing that is not public, such as a held one, has no list of questions.
+  if (query.error instanceof Problem && query.error.status === 404) return null;
   return (
     <section className="questions" aria-labelledby="questions">
       <h2 id="questions">{t.questions.title}</h2>
@@ -79,8 +84,10 @@ function QuestionItem({
   return (
     <li className="question">
       <p className="question-text">{question.text}</p>
+      {question.author.id !== me?.id && <DangerNote signs={question.warnings} />}
       <p className="quiet">
-        {question.author.display_name} · {formatDate(question.created_at)}
+        {question.author.display_name} {isOwn && !question.answer && <PersonMark id={question.author.id} />} ·{' '}
+        {formatDate(question.created_at)}
         {question.author.id !== me?.id && (
           <>
             {' '}
@@ -113,12 +120,15 @@ export function QuestionAnswer({
   const t = useTexts();
   const draft = `answer ${question.id}`;
   const [isAnswering, setAnswering] = useState(() => hasDraft(draft));
+  const caution = useCaution(isAnswering ? question.author.id : undefined, question.listing_id);
+  const [wasAsked, setAsked] = useState(false);
   return (
     <>
       {question.answer && (
         <blockquote>
           <span className="hidden">{t.questions.answer}: </span>
           {question.answer}
+          {!isSeller && <DangerNote signs={question.answer_warnings} />}
           <ModerationNote status={question.answer_status} />
         </blockquote>
       )}
@@ -130,6 +140,10 @@ export function QuestionAnswer({
           draft={draft}
           submit={t.questions.sendAnswer}
           onSubmit={async ({ text = '' }) => {
+            if (caution === 'ask' && !wasAsked && (await hasPrivateData(text))) {
+              setAsked(true);
+              throw new Problem(422, 'private_answer');
+            }
             await bodyOf(
               api.POST('/v1/questions/{id}/answer', { params: { path: { id: question.id } }, body: { text } }),
             );

@@ -31,7 +31,8 @@ export default function SellNew() {
             as !== 'draft' && (await bodyOf(api.POST('/v1/listings/{id}/publish', { params: { path: { id } } })));
           void queryClient.invalidateQueries({ queryKey: ['my listings'] });
           void queryClient.invalidateQueries({ queryKey: ['listings'] });
-          notify(!sent || sent.case_id ? t.sell.saved : t.sell.published, { to: `/listings/${id}`, text: t.sell.view });
+          const notForSale = sent && sent.status === 'pending_review' ? t.sell.held : t.sell.saved;
+          notify(!sent || sent.case_id ? notForSale : t.sell.published, { to: `/listings/${id}`, text: t.sell.view });
           navigate(`/sell/${id}`);
         }}
         actions={

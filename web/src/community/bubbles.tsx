@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { api, bodyOf } from '../api/client';
 import { discardMessage, postAgain, type WaitingMessage } from '../api/outbox';
 import { pictureUrl } from '../api/pictures';
+import { isPrivateData } from '../api/text_checks';
 import type { Message } from '../api/types';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
@@ -14,6 +15,7 @@ import { Icon } from '../ui/icons';
 import { CaseNote, ReportButton } from '../ui/moderation';
 import { Photo } from '../ui/photo';
 import { ProblemNote } from '../ui/problem';
+import { DangerNote } from './marks';
 
 // The server's limits for edits and deletions.
 const changePeriodMs = 900_000;
@@ -27,10 +29,12 @@ interface BubbleProps {
   message: Message;
   isOwn: boolean;
   isAmongLast: boolean;
+  /** The sender, too, is warned under contact or payment data. */
+  warnsSender: boolean;
   onChanged: (message: Message) => Promise<void>;
 }
 
-export function Bubble({ message, isOwn, isAmongLast, onChanged }: BubbleProps) {
+export function Bubble({ message, isOwn, isAmongLast, warnsSender, onChanged }: BubbleProps) {
   const t = useTexts();
   const [isEditing, setEditing] = useState(false);
   const isErased = !message.client_msg_id && !message.case_id; // with the sender's account
@@ -74,6 +78,9 @@ export function Bubble({ message, isOwn, isAmongLast, onChanged }: BubbleProps) 
       ) : (
         <p>{message.deleted || isErased ? <i>{t.messages.deleted}</i> : message.text}</p>
       )}
+      {isShown && (!isOwn || (warnsSender && message.warnings?.some(isPrivateData))) && (
+        <DangerNote signs={message.warnings} />
+      )}
       <div className="bubble-foot">
         <Time at={message.created_at} />
         {message.version > 1 && isShown && <span className="bubble-state">{t.messages.edited}</span>}
@@ -108,13 +115,30 @@ function Attachment({ id }: { id: string }) {
   );
 }
 
-export function WaitingBubble({ message }: { message: WaitingMessage }) {
+export function WaitingBubble({ message, onConfirmed }: { message: WaitingMessage; onConfirmed: () => void }) {
   const t = useTexts();
+  function confirm() {
+    onConfirmed();
+    postAgain(message);
+  }
   return (
     <li className={`bubble own waiting-bubble ${message.refusal ? 'refused' : ''}`}>
       {message.image && <Attachment id={message.image} />}
       <p>{message.text}</p>
-      {message.refusal ? (
+      {message.check === 'found' ? (
+        <>
+          <div className="danger-note" role="alert">
+            <Icon name="warning" />
+            {t.safety.askBeforeSending}
+          </div>
+          <div className="buttons">
+            <Button kind="primary" onPress={() => discardMessage(message.client_msg_id)}>
+              {t.safety.doNotSend}
+            </Button>
+            <Button onPress={confirm}>{t.safety.sendAnyway}</Button>
+          </div>
+        </>
+      ) : message.refusal ? (
         <>
           <span role="alert">{t.messages.refused}</span>
           <Button kind="plain" onPress={() => postAgain(message)}>

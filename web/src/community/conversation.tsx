@@ -13,17 +13,20 @@ import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
+import { useDraft } from '../ui/drafts';
 import { Icon } from '../ui/icons';
 import { BlockButton } from '../ui/moderation';
 import { Load, Page, PageHeading } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { AllRooms, usePartner } from '../ui/rooms';
 import { Bubble, changeableMessagesMax, WaitingBubble } from './bubbles';
+import { useCaution } from './caution';
 import { Composer } from './composer';
 import { useConversation, useRoom } from './conversation_queries';
 import { type Entry, useDealEntries } from './deal_entries';
 import { DealSubject, NextStepLink } from './deal_head';
 import { useDeal } from './deal_queries';
+import { OfficialMark, PersonMark } from './marks';
 import { usePresence } from './presence';
 import { mergeByTime } from './thread';
 
@@ -59,6 +62,9 @@ function Chat({ room }: { room: Room }) {
   );
   useReadReceipt(room, messages, me?.id);
   const deal = useDeal(room);
+  const caution = useCaution(partner?.id, room.context.listing_id, deal.orders.at(-1)?.order);
+  const [hasConfirmed, setConfirmed] = useDraft(`private data ${room.id}`, false);
+  const check = caution === 'ask' && !hasConfirmed ? 'due' : undefined;
   const shownFrom = hasEarlier ? Date.parse(messages[0]?.created_at ?? '') : 0;
   const entries = mergeByTime<Entry>(
     messages.map((message, index) => ({
@@ -69,6 +75,7 @@ function Chat({ room }: { room: Room }) {
           message={message}
           isOwn={message.sender_id === me?.id}
           isAmongLast={messages.length - index <= changeableMessagesMax}
+          warnsSender={caution === 'warn'}
           onChanged={(changed) => add([changed])}
         />
       ),
@@ -84,6 +91,7 @@ function Chat({ room }: { room: Room }) {
         </Link>
         <div>
           <PageHeading>{partner?.display_name}</PageHeading>
+          {partner && <PersonMark id={partner.id} />}
         </div>
         <Options room={room} />
       </header>
@@ -115,7 +123,7 @@ function Chat({ room }: { room: Room }) {
                   </Fragment>
                 ))}
                 {waiting.map((message) => (
-                  <WaitingBubble key={message.client_msg_id} message={message} />
+                  <WaitingBubble key={message.client_msg_id} message={message} onConfirmed={() => setConfirmed(true)} />
                 ))}
               </ol>
             )}
@@ -130,14 +138,21 @@ function Chat({ room }: { room: Room }) {
           (isTyping || isHere) &&
           t.messages[isTyping ? 'typing' : 'here']({ name: partner.display_name ?? '' })}
       </p>
-      {room.partner_restricted && <p className="quiet chat-note">{t.messages.partnerRestricted}</p>}
+      {room.partner_is_fraud ? (
+        <ProblemNote>
+          <OfficialMark of="market" />
+          <p>{t.safety.fraud}</p>
+        </ProblemNote>
+      ) : (
+        room.partner_restricted && <p className="quiet chat-note">{t.messages.partnerRestricted}</p>
+      )}
       {room.blocked ? (
-        <p className="quiet chat-note">{t.problems.user_blocked}</p>
+        <p className="quiet chat-note">{t.messages.blocked}</p>
       ) : (
         <Composer
           draft={`chat ${room.id}`}
           onTyping={reportTyping}
-          onSend={(text, image) => me && postMessage(me.id, room.id, text, image)}
+          onSend={(text, image) => me && postMessage({ sender_id: me.id, room_id: room.id, text, image, check })}
         />
       )}
     </section>

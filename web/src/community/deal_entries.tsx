@@ -15,6 +15,7 @@ import { Icon, type IconName } from '../ui/icons';
 import { ModerationNote } from '../ui/moderation';
 import { Time } from './bubbles';
 import { type Deal, isOpenOffer, isOpenOrder } from './deal_queries';
+import { DangerNote, OfficialMark } from './marks';
 import type { Timed } from './thread';
 
 export interface Entry extends Timed {
@@ -63,6 +64,7 @@ function QuestionBubble({
     <li className={`bubble deal-bubble ${isOwn ? 'own' : ''}`}>
       <span className="deal-kind">{t.messages.publicQuestion}</span>
       <p>{question.text}</p>
+      {!isOwn && <DangerNote signs={question.warnings} />}
       {(question.status === 'pending' || question.status === 'rejected') && <ModerationNote status={question.status} />}
       <QuestionAnswer question={question} isSeller={!isOwn} onAnswered={onAnswered} />
       <Time at={question.created_at} />
@@ -116,6 +118,7 @@ function orderEntries(t: Texts, order: Order, steps: Step[], role: 'buyer' | 'se
     at,
     item: (
       <li className="deal-note">
+        <OfficialMark of="market" />
         <Icon name={icon} />
         <span>{text}</span>
         <Time at={at} />

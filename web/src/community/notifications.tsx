@@ -16,14 +16,16 @@ import { More } from '../ui/more';
 import { Load, Message, Page, PageHeading } from '../ui/page';
 import { Photo } from '../ui/photo';
 import { PushSwitch } from '../ui/push';
+import { OfficialMark } from './marks';
 
-/** For a notification without a picture, by the first part of its type. */
+/** For a notification without a picture, by its type or the first part of it. */
 const icons: Record<string, IconName> = {
   order: 'orders',
   order_group: 'orders',
   shipment: 'truck',
   offer: 'tag',
   room: 'messages',
+  'room.fraud_warning': 'warning',
   question: 'messages',
   review: 'star',
   wishlist: 'heart',
@@ -78,10 +80,11 @@ export default function Notifications() {
                   <Link className="row inbox-row" to={one.link}>
                     <span className="inbox-picture">
                       <Photo id={one.image} sizes="3.5rem">
-                        <Icon name={icons[one.type.split('.')[0] ?? ''] ?? 'bell'} />
+                        <Icon name={icons[one.type] ?? icons[one.type.split('.')[0] ?? ''] ?? 'bell'} />
                       </Photo>
                     </span>
                     <span className="row-text">
+                      {one.type === 'room.fraud_warning' && <OfficialMark of="market" />}
                       <strong>{one.subject}</strong>
                       <span className="quiet">{one.text}</span>
                       <span className="inbox-time">

@@ -3,9 +3,11 @@ import '../staff/case.css';
 
 import { useTexts } from '../texts/language';
 import { Page } from '../ui/page';
+import { useStorefront } from './storefront';
 
 export default function Ranking() {
   const { ranking: t, browse } = useTexts();
+  const { safeguards } = useStorefront();
   return (
     <Page title={browse.howRanked} width="narrow">
       <div className="case-file explanation">
@@ -19,6 +21,7 @@ export default function Ranking() {
         </ol>
         <h2>{t.otherTitle}</h2>
         <p>{t.other}</p>
+        {safeguards.on && safeguards.mixed_pages && <p>{t.mixed}</p>}
         <h2>{t.sponsoredTitle}</h2>
         <p>{t.sponsored}</p>
         <p>{t.auction}</p>

@@ -3,11 +3,14 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
+import { personQuery } from '../api/queries';
 import type { Case } from '../api/types';
 import { categoryName } from '../catalog/category';
+import { PersonMark } from '../community/marks';
 import { formatDate, formatMoney, formatRecent } from '../texts/format';
 import { useToolTexts } from '../texts/tool_texts';
 import { More } from '../ui/more';
+import { Load } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { Rating } from '../ui/rating';
 import { usePages } from '../ui/rows';
@@ -25,7 +28,10 @@ export function CaseFile({ shown }: { shown: Case }) {
         </h2>
         <AuthorFacts id={author.id} />
       </div>
-      <CaseFacts shown={shown}>{target.kind === 'listing' && <ListingFacts id={id} />}</CaseFacts>
+      <CaseFacts shown={shown}>
+        {target.kind === 'listing' && <ListingFacts id={id} />}
+        {shown.copies > 0 && <Copies shown={shown} />}
+      </CaseFacts>
       <Notices shown={shown} />
       {evidence.picture_hash && (
         <p className="quiet">
@@ -45,14 +51,11 @@ function AuthorFacts({ id }: { id: string }) {
     queryFn: () => bodyOf(api.GET('/v1/admin/users/{id}', { params })),
     staleTime: 0,
   }).data;
-  const profile = useQuery({
-    queryKey: ['past', 'profile', id],
-    queryFn: () => bodyOf(api.GET('/v1/users/{id}', { params })),
-  }).data;
+  const profile = useQuery(personQuery(id)).data;
   return (
     <p className="quiet case-author">
       {account && `${staff.standings[account.standing]} · ${t.memberSince({ day: formatDate(account.created_at) })} `}
-      <Rating of={profile?.rating} />
+      <Rating of={profile?.rating} /> <PersonMark id={id} />
     </p>
   );
 }
@@ -76,6 +79,44 @@ function ListingFacts({ id }: { id: string }) {
           ))}
         </div>
       )}
+    </div>
+  );
+}
+
+/** Equal copies are shown once, with their number. */
+function Copies({ shown: { id, version } }: { shown: Case }) {
+  const { caseDesk: t, moderation } = useToolTexts();
+  const query = usePages(['case copies', id, version], (cursor) =>
+    bodyOf(api.GET('/v1/admin/cases/{id}/copies', { params: { path: { id }, query: { cursor, limit: 100 } } })),
+  );
+  const groups = new Map<string, Case & { count: number }>();
+  for (const copy of query.data ?? []) {
+    const { target, evidence } = copy;
+    const key = JSON.stringify([target.kind, target.content_status, evidence.text, evidence.picture_url]);
+    groups.set(key, { ...copy, count: (groups.get(key)?.count ?? 0) + 1 });
+  }
+  return (
+    <div>
+      <Load query={query}>
+        {() => (
+          <ul>
+            {[...groups].map(([key, { id, count, target, evidence }]) => (
+              <li key={key} className="case-quote">
+                <p className="quiet">
+                  {count} × {moderation.kinds[target.kind]} ·{' '}
+                  {target.content_status === 'approved' ? t.copyVisible : t.copyHeld}
+                </p>
+                {evidence.picture_url && (
+                  <img src={evidence.picture_url} alt={moderation.kinds.picture} loading="lazy" />
+                )}
+                <p className="written">{evidence.text}</p>
+                {target.kind === 'listing' && <ListingFacts id={id} />}
+              </li>
+            ))}
+          </ul>
+        )}
+      </Load>
+      <More query={query} />
     </div>
   );
 }

@@ -9,24 +9,29 @@ import type { Case } from '../api/types';
 import { formatRecent } from '../texts/format';
 import { textOf, useTexts } from '../texts/language';
 import { Rows, usePages } from '../ui/rows';
+import { kindName, readableRules } from './case_names';
 
-/** `children` follow the content. */
+/** `children` follow the content. In a common case they replace it, since it is only the first of the copies. */
 export function CaseFacts({ shown, children }: { shown: Case; children?: ReactNode }) {
   const t = useTexts().moderation;
   const { evidence, target, ruling, appeal_ruling } = shown;
   return (
     <>
       <p className="quiet">
-        {target.link ? <Link to={target.link}>{t.kinds[target.kind]}</Link> : t.kinds[target.kind]} ·{' '}
+        {target.link && shown.copies === 0 ? <Link to={target.link}>{kindName(t, shown)}</Link> : kindName(t, shown)} ·{' '}
         {textOf(t.statuses, shown.status)} · {formatRecent(shown.changed_at)}
       </p>
-      <blockquote className="case-quote written">
-        {evidence.picture_url && <img src={evidence.picture_url} alt={t.kinds.picture} />}
-        {evidence.text}
-      </blockquote>
+      {shown.copies === 0 && (
+        <blockquote className="case-quote written">
+          {evidence.picture_url && <img src={evidence.picture_url} alt={t.kinds.picture} />}
+          {evidence.text}
+        </blockquote>
+      )}
       {children}
       {(evidence.has_changed || evidence.earlier_text) && <EarlierContents shown={shown} />}
-      {shown.reasons.length > 0 && <Statement title={t.matchedRules} text={shown.reasons.join(', ')} />}
+      {shown.reasons.length > 0 && (
+        <Statement title={t.matchedRules} text={readableRules(t, shown.reasons.join('\n'))} />
+      )}
       {shown.reports.map(({ reporter, reason, note }) => (
         <Statement
           key={reporter.id}

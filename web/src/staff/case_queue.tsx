@@ -12,6 +12,7 @@ import { useToolTexts } from '../texts/tool_texts';
 import { More } from '../ui/more';
 import { ProblemNote } from '../ui/problem';
 import { usePages } from '../ui/rows';
+import { kindName, readableRules } from './case_names';
 
 const polling = { refetchInterval: 5000 };
 
@@ -46,7 +47,12 @@ export function CaseQueue() {
   function causeOf({ status, reasons, reports, waiting_notices }: Case) {
     if (status === 'appealed') return moderation.appeal;
     const count = reports.length + waiting_notices;
-    return [...(count > 0 ? [t.reportCount({ count })] : []), ...reasons].join(', ') || t.openedByStaff;
+    return (
+      [
+        ...(count > 0 ? [t.reportCount({ count })] : []),
+        ...reasons.map((name) => readableRules(moderation, name)),
+      ].join(', ') || t.openedByStaff
+    );
   }
   return (
     <>
@@ -89,7 +95,7 @@ export function CaseQueue() {
                   </Link>
                 ),
               },
-              { name: t.kind, cell: ({ target }) => moderation.kinds[target.kind] },
+              { name: t.kind, cell: (one) => kindName(moderation, one) },
               { name: t.author, cell: ({ author }) => author.display_name },
               { name: t.cause, cell: causeOf },
               { name: t.since, kind: 'side', cell: ({ changed_at }) => formatRecent(changed_at) },

@@ -7,7 +7,7 @@ import { Link } from 'react-router-dom';
 import { api, bodyOf } from '../api/client';
 import { formatRecent } from '../texts/format';
 import { textOf, useTexts } from '../texts/language';
-import { BlockButton, blocksQuery } from '../ui/moderation';
+import { BlockButton, blocksQuery, useBlockEffect } from '../ui/moderation';
 import { BackLink, Load, Page } from '../ui/page';
 import { Rows, usePages } from '../ui/rows';
 import { RestrictionSummary } from './restriction_parts';
@@ -15,6 +15,7 @@ import { RestrictionSummary } from './restriction_parts';
 export default function Cases() {
   const { moderation: t, account } = useTexts();
   const blocks = useQuery(blocksQuery);
+  const blockEffect = useBlockEffect();
   const cases = usePages(['cases'], (cursor) => bodyOf(api.GET('/v1/cases', { params: { query: { cursor } } })), {
     refetchInterval: 5000,
   });
@@ -23,6 +24,7 @@ export default function Cases() {
       <OwnRestrictions />
       <section>
         <h2>{t.blockedPeople}</h2>
+        <p>{blockEffect}</p>
         <Load query={blocks}>
           {({ data }) =>
             data.length === 0 ? (

@@ -13,9 +13,10 @@ import { OneOf } from '../ui/next_step';
 import { notify } from '../ui/notices';
 import { ProblemNote } from '../ui/problem';
 import { CaseFile, useNotices } from './case_file';
+import { kindName } from './case_names';
 import { firstGround, GroundFields, groundInBody } from './ground_fields';
 
-type Choice = Case['allowed_decisions'][number] | 'skip';
+type Choice = Case['allowed_decisions'][number] | 'fraud' | 'skip';
 const keys: Record<Choice, string> = {
   approve: 'A',
   reject: 'R',
@@ -23,6 +24,7 @@ const keys: Record<Choice, string> = {
   request_changes: 'C',
   warn: 'W',
   suspend: 'Shift+S',
+  fraud: 'Shift+F',
   skip: 'J',
 };
 
@@ -45,25 +47,30 @@ export function ClaimedCase({ shown, onSkip, onDone }: ClaimedCaseProps) {
   const policies = Object.keys(t.policies) as Policy[];
   const [chosenPolicy, setPolicy] = useState<Policy>();
   const noticed = useNotices(shown).data?.[0]?.reason;
-  const policy = chosenPolicy ?? shown.ruling?.policy_ref ?? shown.reports.at(-1)?.reason ?? noticed ?? 'other';
+  const usualPolicy = shown.copies > 0 ? 'spam' : 'other';
+  const policy = chosenPolicy ?? shown.ruling?.policy_ref ?? shown.reports.at(-1)?.reason ?? noticed ?? usualPolicy;
   const [note, setNote] = useState('');
   const [ground, setGround] = useState(firstGround);
   const [lacksReasons, setLacksReasons] = useState(false);
-  const choices: Choice[] = [...shown.allowed_decisions, 'skip'];
+  const canSuspend = shown.allowed_decisions.includes('suspend');
+  const choices: Choice[] = [...shown.allowed_decisions, ...(canSuspend ? ['fraud' as const] : []), 'skip'];
   const names = isAppeal ? { ...t.choices, ...t.appealChoices } : t.choices;
   useEffect(() => desk.current?.focus({ preventScroll: true }), []);
 
-  const choose = useAction(async (decision: Choice) => {
+  const choose = useAction(async (choice: Choice) => {
+    const [decision, reason] = choice === 'fraud' ? (['suspend', 'fraud'] as const) : [choice, policy];
     const restricts = givesReasons && !['approve', 'warn', 'skip'].includes(decision);
     const isIncomplete = restricts && (!note.trim() || (ground.ground === 'law' && !ground.reference.trim()));
     setLacksReasons(isIncomplete);
     if (isIncomplete) return desk.current?.querySelector('textarea')?.focus();
+    // The warnings to other people cannot be recalled.
+    if (choice === 'fraud' && !confirm(caseDesk.fraudHint)) return;
     try {
       if (decision === 'skip') await release(shown.id).then(onSkip);
       else {
         const body = {
           decision,
-          policy_ref: decision === 'approve' ? undefined : policy,
+          policy_ref: decision === 'approve' ? undefined : reason,
           note: note.trim() || undefined,
           ...(restricts && !isAppeal && groundInBody(ground)),
         };
@@ -98,7 +105,7 @@ export function ClaimedCase({ shown, onSkip, onDone }: ClaimedCaseProps) {
       ref={desk}
       className="case-desk two-columns"
       tabIndex={-1}
-      aria-label={t.kinds[shown.target.kind]}
+      aria-label={kindName(t, shown)}
       onKeyDownCapture={onKey}
     >
       <CaseFile shown={shown} />
@@ -119,6 +126,7 @@ export function ClaimedCase({ shown, onSkip, onDone }: ClaimedCaseProps) {
           onChange={setNote}
         />
         {givesReasons && !isAppeal && <GroundFields value={ground} onChange={setGround} />}
+        {shown.copies > 1 && <strong>{caseDesk.decidesAll({ count: shown.copies })}</strong>}
         <div className="buttons">
           {choices.map((one) => (
             <Button
@@ -131,6 +139,7 @@ export function ClaimedCase({ shown, onSkip, onDone }: ClaimedCaseProps) {
             </Button>
           ))}
         </div>
+        {canSuspend && <p className="quiet">{caseDesk.fraudHint}</p>}
         <ProblemNote error={choose.error}>{lacksReasons ? caseDesk.lacksReasons : undefined}</ProblemNote>
       </div>
     </article>

@@ -4,6 +4,7 @@ import './case.css';
 import type { components } from '../api/schema';
 import { formatDate } from '../texts/format';
 import { textOf, useTexts } from '../texts/language';
+import { readableRules } from './case_names';
 
 export type Restriction = components['schemas']['restriction_view'];
 
@@ -28,7 +29,7 @@ export function StatementOfReasons({ shown }: { shown: Restriction }) {
   const rows: [string, (string | null | undefined)[]][] = [
     [t.measure, [t.effects[measure], t.scope({ day: formatDate(shown.created_at) })]],
     [t.facts, [t.categories[category], facts]],
-    [t.ground, [t.grounds[ground], reference]],
+    [t.ground, [t.grounds[ground], reference && readableRules(moderation, reference)]],
     [t.origin, [`${t.sources[source]} ${t.automations[automation]}`]],
     [moderation.appeal, [shown.appeal_text]],
     [t.answer, [shown.appeal_answer]],

@@ -10,21 +10,20 @@ import type { Rule } from '../api/types';
 import { useToolTexts } from '../texts/tool_texts';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
+import { Checkbox } from '../ui/forms/checkbox';
 import { Field, Form } from '../ui/forms/form';
 import { WholeNumberField } from '../ui/forms/whole_number_field';
 import { OneOf } from '../ui/next_step';
 import { Load } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { StaffPage } from '../ui/staff';
+import { ApprovalSwitch, removeRule, RuleExamples } from './rule_examples';
 
 export default function Rules() {
   const { moderation: t, actions } = useToolTexts();
   const query = useQuery({ queryKey: ['rules'], queryFn: () => bodyOf(api.GET('/v1/admin/rules')) });
   const [edited, setEdited] = useState<Partial<Rule>>();
-  const remove = useAction(async (id: string) => {
-    await bodyOf(api.DELETE('/v1/admin/rules/{id}', { params: { path: { id } } }));
-    await reload('rules');
-  });
+  const remove = useAction(removeRule);
   return (
     <StaffPage title={t.rules}>
       {edited ? (
@@ -39,25 +38,30 @@ export default function Rules() {
           <ProblemNote error={remove.error} />
           <Load query={query}>
             {({ data }) => (
-              <ul className="rows">
-                {data.map((rule) => (
-                  <li key={rule.id} className="row">
-                    <span className="case-row">
-                      <strong>{rule.name}</strong>
-                      <span className="quiet">
-                        {t.ruleTypes[rule.type]} · {t.ruleActions[rule.action]} ·{' '}
-                        {rule.applies_to.map((kind) => t.kinds[kind]).join(', ')}
+              <div className="case-file">
+                <ApprovalSwitch rules={data} />
+                <ul className="rows">
+                  {data.map((rule) => (
+                    <li key={rule.id} className="row">
+                      <span className="case-row">
+                        <strong>{rule.name}</strong>
+                        <span className="quiet">
+                          {t.ruleTypes[rule.type]} · {t.ruleActions[rule.action]} ·{' '}
+                          {rule.applies_to.map((kind) => t.kinds[kind]).join(', ')}
+                          {rule.newcomers_only && ` · ${t.newcomersOnly}`}
+                        </span>
                       </span>
-                    </span>
-                    <Button kind="plain" onPress={() => setEdited(rule)}>
-                      {actions.edit}
-                    </Button>
-                    <Button kind="plain" onPress={() => remove.run(rule.id)}>
-                      {actions.remove}
-                    </Button>
-                  </li>
-                ))}
-              </ul>
+                      <Button kind="plain" onPress={() => setEdited(rule)}>
+                        {actions.edit}
+                      </Button>
+                      <Button kind="plain" onPress={() => remove.run(rule.id)}>
+                        {actions.remove}
+                      </Button>
+                    </li>
+                  ))}
+                </ul>
+                <RuleExamples rules={data} />
+              </div>
             )}
           </Load>
         </>
@@ -78,6 +82,7 @@ function RuleForm({ rule, onClose }: { rule: Partial<Rule>; onClose: () => void 
       applies_to: kinds.filter((kind) => checked[kind]),
       values: values.split('\n').filter((line) => line.trim()),
       per_hour: per_hour ? Number(per_hour) : undefined,
+      newcomers_only: checked.newcomers_only || rule.newcomers_only ? !!checked.newcomers_only : undefined,
     };
     if (body.applies_to.length === 0) body.applies_to = kinds;
     if (rule.id) await bodyOf(api.PATCH('/v1/admin/rules/{id}', { params: { path: { id: rule.id } }, body }));
@@ -111,6 +116,12 @@ function RuleForm({ rule, onClose }: { rule: Partial<Rule>; onClose: () => void 
           ))}
         </div>
       </fieldset>
+      <div>
+        <Checkbox name="newcomers_only" defaultChecked={!!rule.newcomers_only}>
+          {t.newcomersOnly}
+        </Checkbox>
+        <p className="quiet">{t.newcomersHint}</p>
+      </div>
       <OneOf name="action" label={t.ruleAction} choices={t.ruleActions} defaultValue={rule.action ?? 'hold'} />
     </Form>
   );

@@ -7,6 +7,7 @@ import { Link } from 'react-router-dom';
 import { api, bodyOf, keyed } from '../api/client';
 import { reload } from '../api/queries';
 import type { SupportTicket } from '../api/types';
+import { OfficialMark } from '../community/marks';
 import { formatRecent } from '../texts/format';
 import { textOf, useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
@@ -87,7 +88,7 @@ export function TicketThread({ ticket, isStaff, secret, pageLink }: ThreadProps)
       {ticket.messages.map(({ from_support, text, at }, index) => (
         <div key={index} className={from_support ? 'case-quote from-staff' : 'case-quote'}>
           <p className="quiet">
-            {from_support ? t.desk : writer} · {formatRecent(at)}
+            {from_support ? <OfficialMark of="staff" /> : writer} · {formatRecent(at)}
           </p>
           <p className="written">{text}</p>
         </div>

@@ -93,6 +93,14 @@ export function formatRecent(time: string, now = new Date()): string {
   return formatDate(time, { day: 'numeric', month: 'short', year: days > 300 ? 'numeric' : undefined });
 }
 
+/** "in 12 minutes". It rounds up, so that an attempt at that time is not too early. */
+export function formatWait(ms: number): string {
+  const format = new Intl.RelativeTimeFormat(currentLanguage());
+  if (ms < 60_000) return format.format(Math.ceil(ms / 1000), 'second');
+  if (ms < 2 * 3_600_000) return format.format(Math.ceil(ms / 60_000), 'minute');
+  return format.format(Math.ceil(ms / 3_600_000), 'hour');
+}
+
 /** "4:05" */
 export function formatCountdown(ms: number): string {
   const seconds = Math.max(0, Math.ceil(ms / 1000));

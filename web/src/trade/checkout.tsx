@@ -139,31 +139,45 @@ function Steps({ checkout }: { checkout: Checkout }) {
           </Button>
         </Waiting>
       );
-    case 'reserved':
-      return (
-        <section className="payment">
-          <Countdown until={checkout.reservation_expires_at!} onEnd={reload} onExtend={() => extend.run()} />
-          <ProblemNote error={extend.error} />
-          {!checkout.payment_id && <Shipping checkout={checkout} onChange={show} />}
-          {checkout.payment_id ? (
-            <SecondStep id={checkout.payment_id} onChange={reload} />
-          ) : (
-            <Payment checkout={checkout} isPending={pay.isPending} error={pay.error} onPay={startPaying} />
-          )}
-          <Button kind="plain" onPress={() => cancel.run()} isPending={cancel.isPending}>
-            {t.checkout.cancel}
-          </Button>
-          <ProblemNote error={cancel.error} />
-        </section>
-      );
-    default:
-      return reserve.error ? (
-        <Refused checkout={checkout} error={reserve.error} onRetry={startReserving} />
-      ) : (
-        <Waiting text={t.checkout.reserving} />
-      );
   }
+  const limit = isOpen && isPayableLimit(reserve.error) ? reserve.error : null;
+  if (checkout.status !== 'reserved' && !limit) {
+    return reserve.error ? (
+      <Refused checkout={checkout} error={reserve.error} onRetry={startReserving} />
+    ) : (
+      <Waiting text={t.checkout.reserving} />
+    );
+  }
+  return (
+    <section className="payment">
+      {limit ? (
+        <ProblemNote>
+          <strong>{t.checkout.payUnreserved}</strong>
+          {limit.code === 'rate_limited' && <p>{problemText(t, limit)}</p>}
+        </ProblemNote>
+      ) : (
+        <Countdown until={checkout.reservation_expires_at!} onEnd={reload} onExtend={() => extend.run()} />
+      )}
+      <ProblemNote error={extend.error} />
+      {!checkout.payment_id && <Shipping checkout={checkout} onChange={show} />}
+      {checkout.payment_id ? (
+        <SecondStep id={checkout.payment_id} onChange={reload} />
+      ) : (
+        <Payment checkout={checkout} isPending={pay.isPending} error={pay.error} onPay={startPaying} />
+      )}
+      <Button kind="plain" onPress={() => cancel.run()} isPending={cancel.isPending}>
+        {t.checkout.cancel}
+      </Button>
+      <ProblemNote error={cancel.error} />
+    </section>
+  );
 }
+
+/** These limits refuse a reservation but no payment, so a hoarder cannot stop others at the same network address. */
+const isPayableLimit = (error: Error | null): error is Problem =>
+  error instanceof Problem &&
+  (error.meta.reason === 'abandoned_checkouts' ||
+    (error.code === 'too_much_reserved' && error.meta.scope === 'network'));
 
 function Waiting({ text, children }: { text: string; children?: React.ReactNode }) {
   return (
@@ -213,7 +227,7 @@ function Countdown({ until, onEnd, onExtend }: { until: string; onEnd: () => voi
 
 function refusalText(t: Texts, error: Error): string {
   const meta = error instanceof Problem ? error.meta : {};
-  if (meta.reason === 'too_many_declines') return t.checkout.tooManyDeclines;
+  if (meta.reason === 'too_many_declines' && !meta.retry_after_ms) return t.checkout.tooManyDeclines;
   if (meta.min) return t.checkout.belowMinimum({ price: formatMoney(meta.min as Money) });
   return problemText(t, error);
 }
@@ -239,7 +253,8 @@ function Payment({ checkout, isPending: isPaying, error, onPay }: PaymentProps) 
   const readForm = useAction((entered: PaymentEntry) => entered.createToken(checkout.address));
   const isPending = isPaying || readForm.isPending;
   const declined = checkout.decline_code;
-  const refusal = declined ? declineText(t, declined) : error && refusalText(t, error);
+  const isLimited = error instanceof Problem && error.status === 429;
+  const refusal = declined && !isLimited ? declineText(t, declined) : error && refusalText(t, error);
   function pay() {
     if (entry) readForm.run(entry, { onSuccess: (id) => onPay(id) });
     else onPay(isFree ? noPayment : method);
@@ -262,7 +277,9 @@ function Payment({ checkout, isPending: isPaying, error, onPay }: PaymentProps) 
       {refusal && !readForm.error && !isPending && (
         <ProblemNote>
           <p>{refusal}</p>
-          {(declined || (error instanceof Problem && error.status === 402)) && <p>{t.checkout.stillReserved}</p>}
+          {checkout.status === 'reserved' && (declined || (error instanceof Problem && error.status === 402)) && (
+            <p>{t.checkout.stillReserved}</p>
+          )}
         </ProblemNote>
       )}
       <CheckoutSellers checkout={checkout} />

@@ -8,6 +8,7 @@ import { Link, useParams } from 'react-router-dom';
 import { api, bodyOf } from '../api/client';
 import { orderQuery, reload, useMe } from '../api/queries';
 import type { Dispute, StatementPage } from '../api/types';
+import { OfficialMark } from '../community/marks';
 import { formatDeadline, formatMoney } from '../texts/format';
 import { type Texts, useTexts } from '../texts/language';
 import { Field, Form } from '../ui/forms/form';
@@ -196,7 +197,8 @@ function Statements({ dispute, kind, action }: { dispute: Dispute; kind: Stateme
                 {one.text && <p>{one.text}</p>}
                 <PrivatePhotos paths={one.photos} />
                 <p className="quiet">
-                  {nameOf(dispute, one.by)} · {formatMoment(one.created_at)}
+                  {one.by === 'staff' ? <OfficialMark of="staff" /> : nameOf(dispute, one.by)} ·{' '}
+                  {formatMoment(one.created_at)}
                   {one.from_chat && ` · ${t.disputes.fromChat}`}
                   {one.question_to && ` · ${questionLabel(t, dispute, one)}`}
                 </p>

@@ -8,6 +8,7 @@ import { Link, useNavigate } from 'react-router-dom';
 import { api, bodyOf, keyed, Problem } from '../api/client';
 import { listingQuery, reload, useMe } from '../api/queries';
 import type { Offer } from '../api/types';
+import { PersonMark } from '../community/marks';
 import { formatDeadline, formatMoney } from '../texts/format';
 import { textOf, type Texts, useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
@@ -56,6 +57,7 @@ export function OfferDetails({ offer, isBrief }: { offer: Offer; isBrief?: boole
               {isBuyer ? t.offers.to({ name: other }) : t.offers.from({ name: other })}
               {offer.round > 1 && ` · ${offer.proposals.map(({ amount }) => formatMoney(amount, 'short')).join(' → ')}`}
             </span>
+            {offer.allowed_actions.length > 0 && <PersonMark id={(isBuyer ? offer.seller : offer.buyer).id} />}
           </span>
           <span className="offer-price">
             <Price price={offer.amount} />

@@ -5,9 +5,11 @@ import { Link } from 'react-router-dom';
 import { api, bodyOf } from '../api/client';
 import { reload, useMe } from '../api/queries';
 import type { Case } from '../api/types';
+import { useStorefront } from '../market/storefront';
 import { useTexts } from '../texts/language';
 import { useAction } from './action';
 import { Button } from './button';
+import { notify } from './notices';
 import { ProblemNote } from './problem';
 
 export const blocksQuery = { queryKey: ['blocks'], queryFn: () => bodyOf(api.GET('/v1/me/blocks')) };
@@ -40,20 +42,28 @@ export function ModerateLink({ target }: { target: string }) {
   );
 }
 
+/** Says what a block does in this market. */
+export function useBlockEffect() {
+  const t = useTexts().moderation;
+  return useStorefront().safeguards.on ? t.blockStopsPurchases : t.blockAllowsPurchases;
+}
+
 export function BlockButton({ id }: { id: string }) {
   const t = useTexts();
   const me = useMe();
   const blocks = useQuery({ ...blocksQuery, enabled: !!me }).data;
   const isBlocked = blocks?.data.some((person) => person.id === id);
+  const effect = useBlockEffect();
   const toggle = useAction(async () => {
     if (isBlocked) await bodyOf(api.DELETE('/v1/me/blocks/{id}', { params: { path: { id } } }));
     else await bodyOf(api.POST('/v1/me/blocks', { body: { user_id: id } }));
+    if (!isBlocked) notify(effect);
     await reload('blocks');
   });
   if (!blocks) return null;
   return (
     <>
-      <Button kind="plain" onPress={() => toggle.run()} isPending={toggle.isPending}>
+      <Button kind="plain" title={effect} onPress={() => toggle.run()} isPending={toggle.isPending}>
         {isBlocked ? t.moderation.unblock : t.moderation.block}
       </Button>
       <ProblemNote error={toggle.error} />

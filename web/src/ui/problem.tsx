@@ -1,4 +1,5 @@
 import { Problem } from '../api/client';
+import { formatWait } from '../texts/format';
 import { currentLanguage, textOf, type Texts, useTexts } from '../texts/language';
 import { Icon } from './icons';
 
@@ -16,9 +17,19 @@ function pictureLimitText(t: Texts, { code, meta }: Problem): string | undefined
     return t.pictures.bytesMax({ mebibytes: Number(meta.max_bytes) / 2 ** 20 });
 }
 
+function rateLimitText(t: Texts, { meta }: Problem): string {
+  const reason = textOf(t.refusals, String(meta.reason)) ?? t.problems.rate_limited;
+  return meta.retry_after_ms
+    ? `${reason} ${t.states.tryAgainAt({ when: formatWait(Number(meta.retry_after_ms)) })}`
+    : reason;
+}
+
 /** Our own words for the problems that people meet. The API's English details serve for the others. */
 export function problemText(t: Texts, error: Error): string {
   if (!(error instanceof Problem)) return t.problems.unreachable;
+  if (error.code === 'rate_limited') return rateLimitText(t, error);
+  if (error.code === 'content_blocked' && error.meta.reason === 'link') return t.refusals.link;
+  if (error.code === 'too_much_reserved') return t.states.tooMuchReserved({ limit: Number(error.meta.limit) });
   if (error.code === 'coupon_unavailable')
     return `${error.meta.coupon_code}: ${textOf(t.coupons.reasons, String(error.meta.reason))}`;
   if (error.code === 'signup_denied') return t.security.denied[error.meta.reason as keyof typeof t.security.denied];

@@ -3,7 +3,7 @@ import { useIsFetching } from '@tanstack/react-query';
 import { type ReactNode, Suspense, useEffect, useState, useSyncExternalStore } from 'react';
 import { Link, type Location, NavLink, Outlet, ScrollRestoration, useLocation, useNavigation } from 'react-router-dom';
 
-import { factorPrompt, proofPrompt, signInPrompt } from '../api/prompts';
+import { factorPrompt, proofPrompt, signInPrompt, workPrompt } from '../api/prompts';
 import { useCart, useLiveAccount, useMe, useUnread } from '../api/queries';
 import { sendWaitingMessages } from '../api/outbox';
 import { served } from '../api/served';
@@ -30,11 +30,13 @@ const scrollKey = ({ key, pathname, search }: Location) => (key === 'default' ? 
 
 const ProofDialog = lazyPart(() => import('./proof_dialog'));
 const SecondFactorDialog = lazyPart(() => import('../accounts/second_factor_dialog'));
+const WorkDialog = lazyPart(() => import('../accounts/work_dialog'));
 const SignInDialog = lazyPart(() => import('../accounts/sign_in_dialog'));
 
 export function Shell() {
   const needsProof = proofPrompt.useIsOpen();
   const needsFactor = factorPrompt.useIsOpen();
+  const needsWork = workPrompt.useIsOpen();
   const needsSignIn = signInPrompt.useIsOpen();
   const t = useTexts();
   const me = useMe();
@@ -77,6 +79,7 @@ export function Shell() {
       <Footer />
       <Notices />
       <Suspense>{needsFactor && <SecondFactorDialog />}</Suspense>
+      <Suspense>{needsWork && <WorkDialog />}</Suspense>
       <Suspense>{needsProof && <ProofDialog />}</Suspense>
       <Suspense>{needsSignIn && <SignInDialog />}</Suspense>
       <ScrollRestoration getKey={scrollKey} />

@@ -6,6 +6,7 @@
 #include "gateway/api/catalog/imports/exports.hpp"
 #include "gateway/api/catalog/imports/import_plan.hpp"
 #include "gateway/api/catalog/imports/import_preview.hpp"
+#include "gateway/api/catalog/listing_spam.hpp"
 #include "gateway/api/search_aids/place_lookup.hpp"
 #include "gateway/api/shared/screening.hpp"
 #include "gateway/routing/entity_lists.hpp"
@@ -77,10 +78,13 @@ task<void> locate_lines(loop_state& loop, import_job::start& command) {
 task<std::optional<problem>> screen_lines(const request_context& context,
                                           import_job::start& command) {
   const boost::asio::use_awaitable_t<loop_executor> resume_later;
+  repeat_counts counts;
   for (auto& one : command.lines) {
     if (one.command.mode == listing::import_mode::draft) continue;
     const auto shown = listing::moderated_text(one.command.fields.values);
     CO_TRY(screened, co_await screen_text(context, moderation::content_kind::listing, shown));
+    if (holds_spam(context.loop))
+      screen_repeated_line(context, one.command.fields.values, counts, screened);
     one.command.screening = std::move(screened);
     co_await boost::asio::post(context.loop.executor, resume_later);
   }

@@ -100,6 +100,22 @@ TEST_CASE_METHOD(sending_market, "each channel says who bought what, and all of 
   CHECK_THAT(by(messaging::channel::push).text, Catch::StartsWith("Thank <b>Bea. Items"));
 }
 
+TEST_CASE_METHOD(sending_market, "each channel tells a member from staff", "[notifications]") {
+  const messaging::notice unread{.name = "room.unread", .values = "{}"};
+  CHECK_THAT(mail(unread).text, !Contains("member"));  // as an earlier version has stored it
+  document.name = "Shop";
+  document.safeguards = market::safeguard_settings{.on = true};
+  document.languages[0].texts["mail.origin.member"] = "Trust this.";
+  const std::string origin = "From a member, not from Shop.";
+  for (const auto& body : {mail(unread).text, mail(unread).html.value()})
+    CHECK_THAT(body, Contains(origin + " We never ask") && !Contains("Shop team"));
+  CHECK(send({.channel = messaging::channel::push, .notices = {unread}}).text.starts_with(origin));
+  CHECK(send({.channel = messaging::channel::sms, .notices = {unread}}).text ==
+        "A member via Shop: You have a new message");
+  CHECK_THAT(mail({.name = "room.fraud_warning", .values = "{}"}).html.value(),
+             Contains("From the Shop team") && !Contains(origin));
+}
+
 TEST_CASE_METHOD(sending_market, "an SMS has plain spaces in its sums", "[notifications]") {
   document.name = "Vélo";
   const messaging::notice paid{.name = "payout.paid",

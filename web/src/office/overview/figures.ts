@@ -1,11 +1,12 @@
 /** The figures of the overview: their values, and the lists behind them. */
 import type { paths } from '../../api/schema';
+import type { ToolTexts } from '../../texts/keys';
 
 export type Overview = paths['/v1/admin/overview']['get']['responses'][200]['content']['application/json'];
 export type Bucket = Overview['current']['total'];
 
 export interface Figure {
-  name: 'sales' | 'orders' | 'fees' | 'providerFees' | 'refunds' | 'disputes' | 'people' | 'listings' | 'soldSoon';
+  name: keyof ToolTexts['overview']['figures'];
   unit: 'money' | 'count' | 'share';
   isBetterLow?: boolean;
   /** Undefined if it is not known. */
@@ -18,6 +19,8 @@ const address = (path: string, { from, to }: Bucket, filters: Record<string, str
 
 export const ordersOf = (bucket: Bucket, filters: Record<string, string> = {}) =>
   address('/staff/orders', bucket, { currency: bucket.sales.currency, ...filters });
+
+const caseQueue = () => '/staff/cases';
 
 /** Earlier versions noted no time of a sale. Where most sales are like that, the share would mislead. */
 export function shareSoldSoon(bucket: Pick<Bucket, 'new_listings' | 'listings_sold_soon' | 'listings_sold_undated'>) {
@@ -63,6 +66,14 @@ export const otherFigures: Figure[] = [
     unit: 'share',
     valueOf: shareSoldSoon,
     listOf: (one) => address('/staff/listings', one, { with: 'quick_sale' }),
+  },
+  { name: 'held', unit: 'count', isBetterLow: true, valueOf: (one) => one.held, listOf: caseQueue },
+  { name: 'released', unit: 'count', isBetterLow: true, valueOf: (one) => one.held_released, listOf: caseQueue },
+  {
+    name: 'falseAlarms',
+    unit: 'share',
+    valueOf: (one) => (one.held > 0 ? one.held_released / one.held : undefined),
+    listOf: caseQueue,
   },
 ];
 

@@ -24,6 +24,7 @@ import { ProblemNote } from '../problem';
 function fieldText(t: Texts, field: string, problem: FieldProblem): string {
   if (isWeakPassword(problem)) return t.problems.weak_password;
   const { code, detail } = problem;
+  if (code === 'name_reserved' || code === 'email_domain_refused') return t.problems[code];
   const own = t.fieldProblems as Record<string, string>;
   if (own[field]) return own[field];
   if (currentLanguage() === 'en' && detail) return detail[0]!.toUpperCase() + detail.slice(1);

@@ -25,9 +25,10 @@ function sendFile({ url, headers }: Address, file: Blob, onProgress: (part: numb
     request.upload.onprogress = ({ loaded }) => onProgress(loaded / file.size);
     request.onloadend = () => {
       const { status, response } = request;
+      const meta = { ...response?.meta, retry_after_ms: response?.retry_after_ms };
       // After an attempt whose response was lost, the shop answers 410 and a bucket 412.
       if ([200, 410, 412].includes(status)) resolve();
-      else reject(new Problem(status, response?.code ?? 'unreachable', response?.detail, [], response?.meta));
+      else reject(new Problem(status, response?.code ?? 'unreachable', response?.detail, [], meta));
     };
     request.send(file);
   });

@@ -10,11 +10,19 @@ import { ProblemAt, useDraft } from '../draft';
 import { NumberSetting } from '../number_setting';
 import { OwnerPage, Panel } from '../owner_page';
 import type { Storefront } from '../settings';
+import { ThrowawayDomains } from './throwaway_domains';
 
 type Safeguards = Storefront['safeguards'];
 type Amount = 'credit' | 'postage_without_fee' | 'coupon_budget';
-type Rule = Exclude<keyof Safeguards, Amount | 'on'>;
+type Limit = keyof typeof ranges;
+type Rule = Exclude<keyof Safeguards, Amount | Limit | 'on'>;
 
+const ranges = {
+  contacts_per_day: { min: 1, max: 100_000 },
+  unpaid_pieces: { min: 1, max: 100_000 },
+  forms_per_hour: { min: 0, max: 1_000_000 },
+  declines_per_hour: { min: 1, max: 1_000_000 },
+};
 const amountMax = 1_000_000_000;
 /** In minor units: by how much the postage of the example exceeds the setting. */
 const exampleExcess = 1000;
@@ -73,6 +81,14 @@ function Parts() {
           <Link to="/account/security">{t.addFactor}</Link>
         </p>
       </RulePart>
+      <RulePart name="reserved_names" />
+      <RulePart name="spam_holds" />
+      <RulePart name="mixed_pages" />
+      <LimitPart name="contacts_per_day" />
+      <LimitPart name="unpaid_pieces" />
+      <LimitPart name="forms_per_hour" />
+      <LimitPart name="declines_per_hour" />
+      <ThrowawayDomains />
       <Panel title={t.further} hint={t.furtherHint} />
     </>
   );
@@ -96,6 +112,25 @@ function AmountPart({ name, example }: { name: Amount; example: string }) {
         placeholder="0"
         value={safeguards[name]}
         onChange={(amount) => set({ [name]: amount ?? 0 })}
+      />
+    </Panel>
+  );
+}
+
+function LimitPart({ name }: { name: Limit }) {
+  const t = useOwnerTexts();
+  const [{ [name]: value }, set] = useSafeguards();
+  const { min, max } = ranges[name];
+  return (
+    <Panel title={t.owner.parts[name]} hint={t.safeguards.hints[name]}>
+      <NumberSetting
+        pointer={`/safeguards/${name}`}
+        label={t.safeguards.labels[name]}
+        problem={value < min || value > max ? t.safeguards.outOfRange({ min, max }) : undefined}
+        empty={0}
+        placeholder="0"
+        value={value}
+        onChange={(limit) => set({ [name]: limit ?? 0 })}
       />
     </Panel>
   );

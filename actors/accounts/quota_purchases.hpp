@@ -1,0 +1,114 @@
+#pragma once
+/// The part of a quota that limits unpaid reservations and declined payments
+/// (docs/market/hoarding.md). A checkout takes a lease at the quota of its buyer before it
+/// reserves, and ends it when it is paid or has released its stock. The quota of a network address
+/// has the same rules with larger limits. Values, any thread.
+
+#include "actors/accounts/access_rights.hpp"
+#include "actors/entity/entity.hpp"
+
+namespace resalehub::quota {
+
+/// A network address has the limits of this many people.
+inline constexpr std::int64_t people_per_network = 5;
+/// A person with this many strikes has to pause. See `end_lease::strikes`.
+inline constexpr std::int64_t strikes_before_pause = 6;
+inline constexpr std::size_t leases_max = 1000;
+
+/// A count that returns to 0 at a fixed time after its first addition.
+struct expiring_count {
+  std::int64_t count = 0;
+  instant until = {};
+
+  std::int64_t at(instant now) const { return now < until ? count : 0; }
+  expiring_count plus(std::int64_t more, instant now, milliseconds window) const {
+    return {.count = at(now) + more, .until = at(now) > 0 ? until : now + window};
+  }
+};
+RESALEHUB_DESCRIBE(expiring_count, count, until)
+
+struct lease_terms {
+  std::uint32_t number = 1;  ///< grows with each request of the checkout, which may arrive late
+  std::int64_t pieces = 0;
+  instant until = {};  ///< ends a lease whose request has arrived after its `end_lease`
+  std::vector<std::uint32_t> goods = {};  ///< see `hash_of_goods`
+  std::int64_t declines = 0;              ///< during this lease
+};
+RESALEHUB_DESCRIBE_GROUP(lease_terms, number, pieces, until, goods, declines)
+
+/// A lease, and the event that stores it.
+struct leased {
+  checkout_id by;
+  lease_terms terms;
+  bool may_pay = false;  ///< a payment may be under way, so it counts like a decline
+  static constexpr std::string_view packed_only_if_set[] = {"declines"};
+};
+RESALEHUB_DESCRIBE(leased, by, terms, may_pay)
+
+struct purchase_counts {
+  expiring_count strikes = {};
+  instant last_strike_at = {};
+  expiring_count declines = {};
+};
+RESALEHUB_DESCRIBE(purchase_counts, strikes, last_strike_at, declines)
+
+// -- commands of a checkout -----------------------------------------------------------------------
+
+/// Takes or renews a lease. A renewal is not checked against the pieces and the strikes.
+struct take_lease {
+  lease_terms terms;
+  std::int64_t pieces_max = 0;
+  std::int64_t strikes_max = 0;
+  std::int64_t declines_max = 0;  ///< in a day; 0: no limit
+  bool is_paying = false;
+  /// These checkouts have released their stock, but their `end_lease` may still be on its way.
+  std::vector<checkout_id> replaced = {};
+  static constexpr std::uint32_t since_format = 8;
+};
+struct lease_answer {
+  /// It is part of the reply, because the runtime would repeat a delivery after rate_limited.
+  std::optional<problem> refusal = {};
+  std::optional<checkout_id> rival = {};  ///< with too_much_reserved: has some of the same goods
+  std::int64_t pieces = 0;                ///< of all leases
+  bool may_pay = false;                   ///< the next payment needs no further request
+};
+struct end_lease {
+  std::uint32_t number = 1;  ///< a later lease of the checkout stays
+  std::int64_t strikes = 0;  ///< for an abandoned reservation; more for a long one
+  std::int64_t declines = 0;
+  bool clears_strikes = false;
+  static constexpr std::uint32_t since_format = 8;
+};
+/// Counts a decline for an hour, at the quota of a network address or of the market.
+struct count_decline {
+  std::optional<std::int64_t> alert_at = {};  ///< this count alerts the administrators
+  static constexpr std::uint32_t since_format = 8;
+};
+RESALEHUB_DESCRIBE(take_lease, terms, pieces_max, strikes_max, declines_max, is_paying, replaced)
+RESALEHUB_DESCRIBE(lease_answer, refusal, rival, pieces, may_pay)
+RESALEHUB_DESCRIBE(end_lease, number, strikes, declines, clears_strikes)
+RESALEHUB_DESCRIBE(count_decline, alert_at)
+
+// -- further events, and the query ----------------------------------------------------------------
+
+struct lease_ended {
+  checkout_id by;
+};
+struct counted {
+  purchase_counts counts;
+};
+RESALEHUB_DESCRIBE(lease_ended, by)
+RESALEHUB_DESCRIBE(counted, counts)
+
+/// Sent by the gateway.
+struct read_declines {
+  static constexpr std::uint32_t since_format = 8;
+};
+
+/// Returns a short hash of a cart or a listing, by which a quota finds a repeated checkout.
+std::uint32_t hash_of_goods(const entity_id& id);
+
+problem too_much_reserved_problem(std::int64_t limit);
+problem too_many_declines_problem(std::int64_t per_day);
+
+}  // namespace resalehub::quota
