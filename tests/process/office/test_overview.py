@@ -88,13 +88,13 @@ def test_figures_by_day_week_and_month_equal_their_lists(start_node):
         "from": "2025-12-01", "to": "2025-12-31", "orders": 1, "sales": euros(10_000),
         "fees": euros(750), "provider_fees": euros(0), "refunds": euros(2500), "refunded_orders": 1,
         "disputed_orders": 0, "new_people": 2, "new_listings": 3, "listings_sold_soon": 2,
-        "listings_sold_undated": 0,
+        "listings_sold_undated": 0, "held": 0, "held_released": 0,
     }  # fmt: skip
     assert months["current"]["total"] == {
         "from": "2026-01-01", "to": "2026-01-31", "orders": 2, "sales": euros(6500),
         "fees": euros(650), "provider_fees": euros(160), "refunds": euros(0), "refunded_orders": 0,
         "disputed_orders": 1, "new_people": 1, "new_listings": 1, "listings_sold_soon": 1,
-        "listings_sold_undated": 0,
+        "listings_sold_undated": 0, "held": 0, "held_released": 0,
     }  # fmt: skip
     assert months["best_categories"] == [
         {"category": "bikes", "orders": 1, "sales": euros(4500), "sales_before": euros(10_000)},
