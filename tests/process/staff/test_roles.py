@@ -25,6 +25,7 @@ ROLES = [
     (r"\w+ (invoices|journal|users/{id}/invoices)\b.*", "administrator"),
     (r"POST users/{id}/reset-second-factor", "administrator"),
     (r"GET tax-report\b.*", "administrator"),
+    (r"\w+ throwaway-domains", "administrator"),
     (r"PUT users/{id}/roles|POST payments/{id}/dismiss-warning", "administrator"),
 ]
 TAX_DATA = re.compile(r"tin|tax_(id|number)\w*|\w*birth\w*")
