@@ -111,7 +111,7 @@ struct gateway::parts {
         site(loop_count),
         public_api(shared, listener::public_api, api_resources(),
                    std::bind_front(&shop_site::respond, &site)),
-        admin(shared, listener::admin, api_resources(), nullptr),
+        admin(shared, listener::admin, api_resources(), serve_manual_file),
         pushes(shared) {
     shared.missed_searches = std::make_shared<missed_search_counter>(ports.clock, ports.entropy);
     shared.books = std::make_shared<books_metrics>();

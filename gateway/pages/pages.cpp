@@ -21,18 +21,27 @@ namespace resalehub {
 namespace {
 
 constexpr std::string_view console_page_path = "/console.html";
+constexpr std::string_view manual_index_path = "/manual/index.html";
 constexpr milliseconds legal_list_lifetime{2'000};
 
 // -- files ----------------------------------------------------------------------------------------
 
 http_response file_response(const http_request& request, const web_file& file) {
   // The names of the files in /assets/ contain a hash of their content.
-  const bool is_immutable = file.path.starts_with("/assets/");
+  const bool is_immutable =
+      file.path.starts_with("/assets/") || file.path.starts_with("/manual/assets/");
   http_response out{.content_type = std::string{file.content_type}, .route = "files"};
   out.fields = {
       {"Cache-Control", is_immutable ? "public, max-age=31536000, immutable" : "public, no-cache"},
       {"ETag", std::string{file.tag}},
       {"Vary", "Accept-Encoding"}};
+  if (file.path.starts_with(manual_folder)) {
+    // People who search for the market should find its listings, not the manual.
+    out.fields.emplace_back("X-Robots-Tag", "noindex");
+    out.fields.emplace_back("Content-Security-Policy",
+                            "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' "
+                            "data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
+  }
   if (matches_if_none_match(request, file.tag)) {
     out.status = 304;
   } else if (!file.brotli.empty() && accepts_brotli(request)) {
@@ -66,6 +75,8 @@ http_response permanent_redirect(const std::string& path) {
           .fields = {{"Location", path}},
           .route = "pages"};
 }
+
+bool is_manual_root(std::string_view path) { return path == "/manual" || path == manual_folder; }
 
 // -- pages ----------------------------------------------------------------------------------------
 
@@ -143,6 +154,8 @@ task<std::optional<http_response>> try_make_page_response(const page_visit& visi
   if (!is_known) {
     auto moved = co_await try_redirect_old_address(visit);
     if (moved) co_return moved;
+    if (is_manual_root(visit.request.path))
+      co_return permanent_redirect(std::string{manual_index_path});
   }
   if (!wants_html_page(visit.request)) co_return std::nullopt;
   if (is_known) co_return framed_page_response(visit, 200, {});
@@ -225,6 +238,14 @@ task<http_response> shop_site::respond_to_crawler(loop_state& first, const http_
   if (request.path == sitemap_index_path)
     co_return response_or_problem(co_await sitemap_index_response(visit, files, sitemap), request);
   co_return response_or_problem(co_await period_sitemap_response(visit, files, sitemap), request);
+}
+
+task<std::optional<http_response>> serve_manual_file(loop_state&, const http_request& request) {
+  const std::string_view path = request.path;
+  if (is_manual_root(path)) co_return permanent_redirect(std::string{manual_index_path});
+  const auto* file = path.starts_with(manual_folder) ? find_web_file(path) : nullptr;
+  if (file == nullptr) co_return std::nullopt;
+  co_return file_response(request, *file);
 }
 
 handler_result serve_console_file(request_context& context) {

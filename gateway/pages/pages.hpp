@@ -30,6 +30,10 @@ class shop_site {
   std::unique_ptr<crawler_caches> crawlers_;
 };
 
+/// Serves the manual on the admin listener, for the console's links. Returns nothing for other
+/// paths.
+task<std::optional<http_response>> serve_manual_file(loop_state& loop, const http_request& request);
+
 /// Serves the operator's console on the admin listener: its page, or the asset that the path names.
 handler_result serve_console_file(request_context& context);
 

@@ -15,6 +15,9 @@ namespace resalehub {
 using web_page_handler = std::function<task<std::optional<http_response>>(
     loop_state& loop, const http_request& request)>;
 
+/// Both listeners serve the manual below this path, to everybody.
+inline constexpr std::string_view manual_folder = "/manual/";
+
 class request_dispatcher final : public http_application {
  public:
   /// The references must outlive the dispatcher. `pages` may be null.
