@@ -1008,7 +1008,8 @@ struct options {
       "verify.read_bytes",
       512 * mib,
       {1, no_limit},
-      "Most data that `resalehub verify` keeps in the memory of the node that it asks."};
+      "Most data that `resalehub verify` keeps in the memory of the node that it asks. A value "
+      "above 32 MiB counts as 32 MiB, and one below 64 KiB as 64 KiB."};
 
   option<std::string> catalog_categories{
       all, "catalog.categories", "",
@@ -1161,7 +1162,7 @@ struct options {
   option<std::string> messaging_texts{
       all, "messaging.texts", "",
       "Folder with files that replace or add texts and languages of messages "
-      "(docs/market/notifications.md). Use the same files on all nodes."};
+      "(docs/rules/notifications.md). Use the same files on all nodes."};
   option<milliseconds> messaging_timeout_ms{
       all,
       "messaging.timeout_ms",

@@ -1,5 +1,5 @@
 #pragma once
-/// An invoice or credit note for the market's fees (docs/market/books.md), and the charges from
+/// An invoice or credit note for the market's fees (docs/rules/books.md), and the charges from
 /// which it is made. The fees include the VAT. Values and pure functions, any thread.
 
 #include <optional>

@@ -1,5 +1,5 @@
 #pragma once
-/// A seller's tax data for the yearly report (docs/market/seller-report.md). When the balance rates
+/// A seller's tax data for the yearly report (docs/rules/seller-report.md). When the balance rates
 /// a year as near a threshold, the record asks for the data and reminds twice. If the data is still
 /// missing then and a year is reportable, it holds the payouts. The data is not part of the
 /// account, so that support cannot read it, and so that it outlasts a deletion while the law

@@ -1,5 +1,5 @@
 #pragma once
-/// The roles and the standing of an account (docs/market/staff.md). The user entity owns them. The
+/// The roles and the standing of an account (docs/rules/staff.md). The user entity owns them. The
 /// gateway reads them with the session, and the entities that move money or messages keep a copy of
 /// the standing. Values, any thread.
 

@@ -1,5 +1,5 @@
 #pragma once
-/// The deletion of one account (docs/market/privacy.md). After the grace period it closes the
+/// The deletion of one account (docs/rules/privacy.md). After the grace period it closes the
 /// account and drives the erasure through the port of actors/ports/erasure.hpp. The position of the
 /// erasure is the pending call in the outbox, so it continues after any failure.
 ///

@@ -1,6 +1,6 @@
 #pragma once
 /// The part of a quota that limits unpaid reservations and declined payments
-/// (docs/market/hoarding.md). A checkout takes a lease at the quota of its buyer before it
+/// (docs/rules/strangers.md). A checkout takes a lease at the quota of its buyer before it
 /// reserves, and ends it when it is paid or has released its stock. The quota of a network address
 /// has the same rules with larger limits. Values, any thread.
 

@@ -1,6 +1,6 @@
 #pragma once
 /// Whether a seller is a private person or a business, and what follows from that for a sale
-/// (docs/market/duties.md). Values and pure functions, any thread.
+/// (docs/rules/duties.md). Values and pure functions, any thread.
 
 #include <cstdint>
 

@@ -1,5 +1,5 @@
 #pragma once
-/// How far the market trusts an account (docs/market/strangers.md). The level is never stored: the
+/// How far the market trusts an account (docs/rules/strangers.md). The level is never stored: the
 /// account derives it, and the gateway reads it with the session. Values, any thread.
 
 #include "base/described.hpp"

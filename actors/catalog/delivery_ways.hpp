@@ -1,6 +1,6 @@
 #pragma once
 /// Finds the ways in which listings of one seller can reach a buyer together, and their prices
-/// (docs/market/delivery.md). The listing page, carts and checkouts ask here. Pure functions, any
+/// (docs/rules/delivery.md). The listing page, carts and checkouts ask here. Pure functions, any
 /// thread.
 
 #include <optional>

@@ -1,5 +1,5 @@
 #pragma once
-/// The import of one file of listings (docs/market/importing.md). The gateway has read and checked
+/// The import of one file of listings (docs/rules/importing.md). The gateway has read and checked
 /// its lines. The job stores them as rows and sends one batch at a time to the listings, so other
 /// requests of the partition do not wait for it. Every step is a delivery, so the job continues
 /// after a restart and each line takes effect once. The pictures of a line are downloaded one after

@@ -1,5 +1,5 @@
 #pragma once
-/// The notifications of one person (docs/market/notifications.md). The person's event log sends
+/// The notifications of one person (docs/rules/notifications.md). The person's event log sends
 /// each event here once. The decision on it stores the notification as a row, and either calls the
 /// messaging ports or holds it for the end of the quiet hours or for the digest. So there is one
 /// message for each event and channel.

@@ -1,5 +1,5 @@
 #pragma once
-/// The review that one side of an order writes about the other (docs/market/orders.md). It lives in
+/// The review that one side of an order writes about the other (docs/rules/orders.md). It lives in
 /// the slot of the reviewed person. The other side's review is its counterpart.
 ///
 /// A review is final when it is written or when its time is over, and reports that to its

@@ -1,5 +1,5 @@
 #pragma once
-/// How an entity takes part in the deletion and the export of an account (docs/market/privacy.md).
+/// How an entity takes part in the deletion and the export of an account (docs/rules/privacy.md).
 /// It marks the fields of its state, events, rows and timers as `personal<T>`, sets
 /// `entity_kind::personal_data`, and defines these functions in its namespace:
 ///

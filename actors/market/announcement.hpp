@@ -1,5 +1,5 @@
 #pragma once
-/// Notifies people of fees or a legal page that apply from a later day (docs/market/duties.md). The
+/// Notifies people of fees or a legal page that apply from a later day (docs/rules/duties.md). The
 /// announcing entity reads the list of people page by page. Its position is in a timer or in the
 /// tag of a read, so it stores only the number of its latest announcement, and drops the steps of
 /// earlier ones. Values and pure functions, any thread.

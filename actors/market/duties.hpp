@@ -1,6 +1,6 @@
 #pragma once
 /// The part of the settings that turns on what the law asks of a marketplace
-/// (docs/market/duties.md). Everything is off by default. Values, any thread.
+/// (docs/rules/duties.md). Everything is off by default. Values, any thread.
 
 #include <map>
 #include <optional>

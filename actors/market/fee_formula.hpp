@@ -1,5 +1,5 @@
 #pragma once
-/// The fee formulas that a sale stores, and their calculation (docs/market/fees.md). Amounts
+/// The fee formulas that a sale stores, and their calculation (docs/rules/fees.md). Amounts
 /// are minor units of the price's currency. Values and pure functions, any thread.
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 #pragma once
-/// Finds the fee rules that apply to a listing (docs/market/fees.md). Pure functions, any thread.
+/// Finds the fee rules that apply to a listing (docs/rules/fees.md). Pure functions, any thread.
 
 #include <span>
 #include <string_view>

@@ -1,5 +1,5 @@
 #pragma once
-/// Checks a listing's values against the fields of its category (docs/market/fields.md). The
+/// Checks a listing's values against the fields of its category (docs/rules/fields.md). The
 /// settings may have changed since the listing was written, so only what the seller changes must
 /// fit them. Pure functions for the listing's rules.
 

@@ -1,5 +1,5 @@
 #pragma once
-/// The terms, the privacy notice and the imprint of the market (docs/market/customise.md). An
+/// The terms, the privacy notice and the imprint of the market (docs/rules/settings.md). An
 /// administrator publishes revisions. Each one is a row that never changes, so a consent always
 /// refers to a known text. The market has one such entity, which no purchase and no sign-in uses.
 

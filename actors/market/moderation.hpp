@@ -1,5 +1,5 @@
 #pragma once
-/// How an entity takes part in moderation (docs/market/moderation.md). The gateway applies the
+/// How an entity takes part in moderation (docs/rules/moderation.md). The gateway applies the
 /// rules to new content and puts the `screening` into the command. Clean content is public at once
 /// and has no case. Otherwise the entity submits it to a case, and hides it if necessary until the
 /// case sends a `verdict`. Values and pure functions, any thread.
@@ -26,13 +26,13 @@ enum class rule_action {
 };
 BOOST_DESCRIBE_ENUM(rule_action, allow, flag, hold, block)
 
-/// The built-in rules (docs/market/strangers.md). Cases store these names.
+/// The built-in rules (docs/rules/strangers.md). Cases store these names.
 inline constexpr std::string_view reserved_name_rule = "safeguards.reserved_name";
 inline constexpr std::string_view newcomer_link_rule = "safeguards.newcomer_link";
 inline constexpr std::string_view same_text_rule = "safeguards.same_text";
 inline constexpr std::string_view repeated_listing_rule = "safeguards.repeated_listing";
 
-/// A step of the usual scam (docs/market/warnings.md).
+/// A step of the usual scam (docs/rules/strangers.md).
 enum class danger_sign {
   link,             ///< a web address, also a bare or spelled-out host
   qr_code,          ///< in a photo, or a request to scan one

@@ -1,6 +1,6 @@
 #pragma once
 /// How an entity gives the reasons for a restriction that it imposes on a person
-/// (docs/market/moderation.md). It sends the `statement` to a new restriction entity, which
+/// (docs/rules/moderation.md). It sends the `statement` to a new restriction entity, which
 /// notifies the person and takes their appeal. The id follows from the issuer and its version, so a
 /// repeated delivery makes no second statement. Values and pure functions, any thread.
 

@@ -1,6 +1,6 @@
 #pragma once
 /// The part of the settings that refuses or holds what releases before 0.4.0 accepted
-/// (docs/market/safeguards.md). Nothing here applies unless `on` is set. Amounts are minor units,
+/// (docs/rules/safeguards.md). Nothing here applies unless `on` is set. Amounts are minor units,
 /// in whichever currency a deal has. Values, any thread.
 
 #include "base/bounded.hpp"

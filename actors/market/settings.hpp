@@ -1,6 +1,6 @@
 #pragma once
 /// The settings of a market: the document that its owner edits in the browser, and that `resalehub
-/// market export` prints (docs/market/customise.md). settings_check.hpp checks what the types do
+/// market export` prints (docs/rules/settings.md). settings_check.hpp checks what the types do
 /// not. Values, any thread.
 
 #include <cstddef>
@@ -108,7 +108,7 @@ RESALEHUB_DESCRIBE(category, id, names, children, picture, fields, way_to_sell, 
 
 BOOST_DEFINE_ENUM_CLASS(fee_payer, seller, buyer)
 
-/// For each payer, the first rule that matches a listing applies (docs/market/fees.md). Amounts are
+/// For each payer, the first rule that matches a listing applies (docs/rules/fees.md). Amounts are
 /// minor units for one piece, and need `currency`.
 struct fee_rule {
   fee_payer payer = fee_payer::seller;
@@ -163,7 +163,7 @@ struct delivery_zone {
 };
 RESALEHUB_DESCRIBE(delivery_zone, id, names, domestic, countries, prices)
 
-/// The first zone that matches a parcel decides its price (docs/market/delivery.md).
+/// The first zone that matches a parcel decides its price (docs/rules/delivery.md).
 struct delivery_table {
   std::vector<parcel_size> sizes = {};
   std::vector<delivery_zone> zones = {};

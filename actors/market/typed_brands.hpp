@@ -1,5 +1,5 @@
 #pragma once
-/// Brands that sellers type because no option names them (docs/market/fields.md). The listing
+/// Brands that sellers type because no option names them (docs/rules/fields.md). The listing
 /// stores the name in the place of an option's id. A name never has the form of an id, so the
 /// search index tells them apart without the settings. Pure functions, any thread.
 

@@ -206,7 +206,7 @@ struct progress {
   std::optional<std::string> failure;
   since_format<8, std::string> account = {};
 };
-/// docs/market/ledger.md explains the members.
+/// docs/rules/ledger.md explains the members.
 struct currency_view {
   resalehub::currency currency;
   std::int64_t ledger;

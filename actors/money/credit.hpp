@@ -1,5 +1,5 @@
 #pragma once
-/// The command with which an order draws on a person's credit (docs/market/safeguards.md). The
+/// The command with which an order draws on a person's credit (docs/rules/safeguards.md). The
 /// person's balance decides it, so that all orders of one person share one limit. Amounts are minor
 /// units, and those of different currencies are added as they are. Values, any thread.
 

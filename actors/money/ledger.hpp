@@ -1,5 +1,5 @@
 #pragma once
-/// The double-entry ledger (docs/market/ledger.md). A transaction is a row whose entries add up to
+/// The double-entry ledger (docs/rules/ledger.md). A transaction is a row whose entries add up to
 /// zero. The entity that decides a movement of money stores the row in the same commit as its
 /// event, so the ledger is no entity and nothing waits for it. Rows never change: a correction is a
 /// new transaction. Pure functions, any thread.

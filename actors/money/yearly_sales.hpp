@@ -1,6 +1,6 @@
 #pragma once
 /// A seller's sales by quarter, and the thresholds of the yearly report on sellers
-/// (docs/market/seller-report.md). Earnings tell the balance their part, the balance adds the parts
+/// (docs/rules/seller-report.md). Earnings tell the balance their part, the balance adds the parts
 /// up and rates each year, and the tax record (actors/accounting/tax_record.hpp) acts on the
 /// rating. Years and quarters are those of UTC. Values and pure functions, any thread.
 

@@ -1,5 +1,5 @@
 #pragma once
-/// A seller's advertising campaign (docs/market/selling.md). While it is active, its bid takes part
+/// A seller's advertising campaign (docs/rules/selling.md). While it is active, its bid takes part
 /// in the auctions for sponsored places. It counts impressions and clicks, and charges each click
 /// to the seller's balance. Auctions may use an outdated bid, but only this entity decides the cost
 /// of a click, so `totals.spent` never exceeds the budget.

@@ -1,6 +1,6 @@
 #pragma once
 /// A shipment buys one label from the carrier, books its cost, and follows the parcel
-/// (docs/market/labels.md). Its order creates it, may ask it to void the label, and gets a report
+/// (docs/rules/labels.md). Its order creates it, may ask it to void the label, and gets a report
 /// of each new phase. The phase follows from the set of scans, so their order and their repetitions
 /// do not matter.
 ///

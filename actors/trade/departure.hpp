@@ -1,5 +1,5 @@
 #pragma once
-/// Ends the trades of a person who can no longer act (docs/market/orders.md). It pages through the
+/// Ends the trades of a person who can no longer act (docs/rules/orders.md). It pages through the
 /// person's offers and, after a ban or a deletion, their orders, and sends each `end_trade`. The
 /// offer or the order decides what that means in its phase. The position of a sweep is the tag of
 /// its pending delivery, so it continues after any failure.

@@ -1,6 +1,6 @@
 #pragma once
 /// `resalehub migrate`: turns data directories of format 2 into one of today's format
-/// (docs/operate/upgrade.md). It writes their market as a market file, and imports that into a
+/// (docs/operate/format2.md). It writes their market as a market file, and imports that into a
 /// private node. This folder has all knowledge of format 2. Runs on the main thread.
 
 #include <optional>

@@ -1,6 +1,6 @@
 #pragma once
 /// Reads the exports of users and of listings from Sharetribe's Console, also after a spreadsheet
-/// has saved them. Sharetribe does not document their columns: docs/market/moving-in.md says which
+/// has saved them. Sharetribe does not document their columns: docs/rules/moving-in.md says which
 /// are confirmed. Main thread only.
 
 #include "app/sharetribe/resources.hpp"

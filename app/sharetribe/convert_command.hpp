@@ -1,6 +1,6 @@
 #pragma once
 /// `resalehub market convert sharetribe` writes a market file from Sharetribe's exports
-/// (docs/market/moving-in.md). It needs no running market. Runs on the main thread.
+/// (docs/rules/moving-in.md). It needs no running market. Runs on the main thread.
 
 #include <string>
 #include <vector>

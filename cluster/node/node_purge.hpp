@@ -1,5 +1,5 @@
 #pragma once
-/// Removes erased data from the files of this node (docs/market/privacy.md): it compacts the logs
+/// Removes erased data from the files of this node (docs/rules/privacy.md): it compacts the logs
 /// of all replicas up to their applied entries, then purges the files of both stores. It starts
 /// when an operator asks, or at an interval if an erasure has ended since the last purge. A purge
 /// rewrites every file, so it also completes a change of the encryption key. One thread that may

@@ -1,5 +1,5 @@
 #pragma once
-/// The operator's files in the folder `messaging.texts` (docs/market/notifications.md). Their texts
+/// The operator's files in the folder `messaging.texts` (docs/rules/notifications.md). Their texts
 /// are no ICU messages: {name} is a placeholder, and every other character stands for itself. They
 /// are loaded at start; any thread may read them.
 

@@ -2,7 +2,7 @@
 /// The attributes that Google requires of clothes, shoes and accessories: color, size, gender and
 /// age_group (https://support.google.com/merchants/answer/6324487, 6324492, 6324479 and 6324463).
 /// They follow from the words in the ids of categories, fields and options, which the settings make
-/// from the owner's names (docs/market/search-engines.md). A pure function.
+/// from the owner's names (docs/rules/search-engines.md). A pure function.
 
 #include "gateway/pages/category_texts.hpp"
 #include "gateway/pages/html.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 /// Redirects the addresses that listings and profiles had in the market from which they were
-/// imported (docs/market/moving-in.md). They are looked up only where the shop would answer 404,
+/// imported (docs/rules/moving-in.md). They are looked up only where the shop would answer 404,
 /// so they hide no page and cost no page anything. The pure functions run on any thread.
 
 #include <optional>

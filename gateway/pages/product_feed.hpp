@@ -8,7 +8,7 @@ namespace resalehub {
 
 inline constexpr std::string_view product_feed_path = "/feeds/google.xml";
 
-/// Responds with one page of the feed. docs/market/search-engines.md has its parameters and limits.
+/// Responds with one page of the feed. docs/rules/search-engines.md has its parameters and limits.
 task<result<http_response>> product_feed_response(const page_visit& visit, crawler_files& files);
 
 }  // namespace resalehub

@@ -10,7 +10,7 @@ namespace resalehub {
 /// Refuses with forbidden if a role or a scope is missing, and with account_suspended.
 std::optional<problem> check_rights(const route& row, const access_rights& rights);
 
-// -- the second factor of staff (docs/market/staff.md) --------------------------------------------
+// -- the second factor of staff (docs/rules/staff.md) --------------------------------------------
 
 /// How long a role counts in a session after a second factor was proved in it.
 inline constexpr milliseconds staff_session_lifetime = std::chrono::hours{12};

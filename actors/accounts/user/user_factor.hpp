@@ -1,6 +1,6 @@
 #pragma once
 /// The part of the user entity with the second factor of staff: a passkey, or an authenticator app
-/// with its recovery codes (docs/market/staff.md). The entity records when a session has proved a
+/// with its recovery codes (docs/rules/staff.md). The entity records when a session has proved a
 /// factor, and accepts each code once. The gateway checks codes and signatures, and decides from
 /// the safeguards whether a factor is needed.
 

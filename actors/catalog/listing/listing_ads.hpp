@@ -1,5 +1,5 @@
 #pragma once
-/// The rules of a listing while it is a classified ad (docs/market/fields.md). The present settings
+/// The rules of a listing while it is a classified ad (docs/rules/fields.md). The present settings
 /// decide that: the owner can change a category's way to sell, which sends no command. Sold and
 /// expired ads are paused, so they stay off sale under either way. Pure functions for listing.cpp.
 

@@ -1,5 +1,5 @@
 #pragma once
-/// The news that a listing sends through its `watchers` to wishlists (docs/market/buying.md). News
+/// The news that a listing sends through its `watchers` to wishlists (docs/rules/buying.md). News
 /// are cumulative: the latest contains everything that earlier ones did. Values, any thread.
 
 #include <algorithm>

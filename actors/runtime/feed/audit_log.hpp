@@ -1,5 +1,5 @@
 #pragma once
-/// The audit log (docs/market/staff.md). Each partition has one chain of blocks for each topic. A
+/// The audit log (docs/rules/staff.md). Each partition has one chain of blocks for each topic. A
 /// block is a row in the log entry of the decisions that it records, so it exists exactly if they
 /// do. Its hash covers the hash of the previous block. The `writer` is part of the entity host, on
 /// the partition's actor; everything else is values and pure functions.

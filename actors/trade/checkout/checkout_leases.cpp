@@ -1,4 +1,4 @@
-// The steps by which a checkout keeps to the limits of docs/market/hoarding.md.
+// The steps by which a checkout keeps to the limits of docs/rules/strangers.md.
 //
 // The buyer's quota is in the checkout's partition, and admits each reservation beforehand. The
 // quota of the network address is elsewhere, so an ordinary purchase leaves it out: it is asked

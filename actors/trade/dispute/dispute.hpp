@@ -1,5 +1,5 @@
 #pragma once
-/// A dispute about an order (docs/market/orders.md). The order opens it; the buyer and the seller
+/// A dispute about an order (docs/rules/orders.md). The order opens it; the buyer and the seller
 /// negotiate; staff or an operator decide if they do not agree. Messages and evidence are stored
 /// rows. They name photos by a path with a number, because the id of a picture from the chat is
 /// also its public address.

@@ -1,6 +1,6 @@
 #pragma once
 /// Counts a seller's bundle discount again when the buyer withdraws from pieces that were never
-/// sent (docs/market/safeguards.md). The discount that the other pieces lose lowers the refund.
+/// sent (docs/rules/safeguards.md). The discount that the other pieces lose lowers the refund.
 /// Pure functions, any thread.
 
 #include "actors/trade/order/order.hpp"

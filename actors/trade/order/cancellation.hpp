@@ -1,5 +1,5 @@
 #pragma once
-/// The cancellation of an order, and the buyer's request for one (docs/market/orders.md). The buyer
+/// The cancellation of an order, and the buyer's request for one (docs/rules/orders.md). The buyer
 /// can ask once. The request moves no deadline, and shipping ends it, so it cannot hold up a sale.
 /// Pure functions for the files of the order.
 

@@ -1,6 +1,6 @@
 #pragma once
 /// An order lists what one seller has sold in one purchase, and follows it until it is closed,
-/// cancelled or refunded (docs/market/orders.md). The checkout places it after the payment was
+/// cancelled or refunded (docs/rules/orders.md). The checkout places it after the payment was
 /// captured. The buyer, the seller and operators act on it.
 ///
 /// The order decides how much the buyer gets back, and the payment carries that out. Each item is

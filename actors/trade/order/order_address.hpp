@@ -1,5 +1,5 @@
 #pragma once
-/// The order's rules for correcting its address (docs/market/labels.md). A correction never voids a
+/// The order's rules for correcting its address (docs/rules/labels.md). A correction never voids a
 /// label by itself. Only the seller knows whether the parcel has left with it, and a buyer could
 /// otherwise get both the parcel and the refund for an unsent order. Pure functions, any thread.
 

@@ -1,5 +1,5 @@
 #pragma once
-/// An order of an earlier market is history (docs/market/orders.md). Its event `adopted` is its
+/// An order of an earlier market is history (docs/rules/orders.md). Its event `adopted` is its
 /// only one: it has no payment, earning, ledger row, timer or public event, and takes no stock.
 /// Pure functions for the rules of the order, the import and `verify`.
 

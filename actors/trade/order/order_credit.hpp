@@ -1,6 +1,6 @@
 #pragma once
 /// Keeps what an order can cost the market within the credit of its seller and its buyer
-/// (docs/market/safeguards.md). It applies to orders whose terms have `safeguards`.
+/// (docs/rules/safeguards.md). It applies to orders whose terms have `safeguards`.
 ///
 /// A label, a buyer's cancellation and a parcel that has come back wait for the answer of the
 /// payer's balance. A refund that would leave a label unpaid waits, too. If the seller has no

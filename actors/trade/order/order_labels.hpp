@@ -1,5 +1,5 @@
 #pragma once
-/// The order's rules for shipping labels (docs/market/labels.md). The order decides which labels
+/// The order's rules for shipping labels (docs/rules/labels.md). The order decides which labels
 /// exist and who pays for them; a `shipment` buys each and reports its scans. An order has at most
 /// one valid label to the buyer, and one for each approved return. Pure functions, any thread.
 

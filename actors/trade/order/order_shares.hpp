@@ -1,5 +1,5 @@
 #pragma once
-/// Computes what the seller and the marketplace keep of an order (docs/market/fees.md#refunds).
+/// Computes what the seller and the marketplace keep of an order (docs/rules/fees.md#refunds).
 /// Money that has gone back counts first for the refunded pieces and the refunded delivery fee; any
 /// further money lowers the price of the other pieces. The shares follow from the totals, so many
 /// small refunds end exactly like one large one. A refund changes nothing until its money has gone

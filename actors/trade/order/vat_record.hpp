@@ -1,6 +1,6 @@
 #pragma once
 /// The marketplace's record of a sale under Article 242a of the VAT Directive
-/// (docs/market/vat.md). The order stores the goods and the destination in a row that no deletion
+/// (docs/rules/books.md). The order stores the goods and the destination in a row that no deletion
 /// changes, and the seller's tax record keeps the supplier. Pure functions, any thread.
 
 #include "actors/entity/vat_record_index.hpp"

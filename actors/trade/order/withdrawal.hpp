@@ -1,5 +1,5 @@
 #pragma once
-/// The buyer's right to withdraw from the sale of a business (docs/market/duties.md). An order
+/// The buyer's right to withdraw from the sale of a business (docs/rules/duties.md). An order
 /// records a timely withdrawal in every phase, and nobody answers it. It is carried out as soon as
 /// the phase allows: items that the seller still has are refunded, and those that the buyer has get
 /// an approved return. It waits while a parcel is on its way, or another return or a dispute is

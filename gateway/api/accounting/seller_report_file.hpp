@@ -1,6 +1,6 @@
 #pragma once
 /// The figures of the yearly report on sellers as the API shows them, and the report as a CSV file
-/// (docs/market/seller-report.md). Used on the request's loop.
+/// (docs/rules/seller-report.md). Used on the request's loop.
 
 #include <optional>
 #include <vector>

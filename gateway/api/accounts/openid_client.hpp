@@ -1,6 +1,6 @@
 #pragma once
 /// The shop as the client of an OpenID Connect provider: the authorisation code flow with PKCE
-/// (docs/market/sign-in-providers.md). The browser keeps the signed `flow`, from which any node
+/// (docs/operate/sign-in.md). The browser keeps the signed `flow`, from which any node
 /// derives state, nonce and code verifier. Each failure is logged with its cause. Call the
 /// functions from a request's coroutine, and await them at once.
 

@@ -1,6 +1,6 @@
 #pragma once
 /// Limits declined payments, so that nobody can try out stolen cards in one checkout after another
-/// (docs/market/hoarding.md). The routes that pay call it on their event loop. It sees only
+/// (docs/rules/strangers.md). The routes that pay call it on their event loop. It sees only
 /// payments that have ended; the buyer's quota counts those that run in parallel.
 
 #include "gateway/routing/request_context.hpp"

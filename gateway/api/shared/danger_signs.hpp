@@ -1,6 +1,6 @@
 #pragma once
 /// Recognises the steps of the usual scam in a text, by plain rules in English, German, Spanish and
-/// French (docs/market/warnings.md). The time is linear in the text. Pure functions, any thread.
+/// French (docs/rules/strangers.md). The time is linear in the text. Pure functions, any thread.
 
 #include <string>
 #include <string_view>

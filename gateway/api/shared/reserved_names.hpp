@@ -1,6 +1,6 @@
 #pragma once
 /// Recognises the names with which a person could pose as the market or its staff, in English,
-/// German, Spanish and French (docs/market/warnings.md). A pure function, any thread.
+/// German, Spanish and French (docs/rules/strangers.md). A pure function, any thread.
 
 #include <string_view>
 

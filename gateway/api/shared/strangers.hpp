@@ -1,5 +1,5 @@
 #pragma once
-/// The built-in rules against scams and spam (docs/market/strangers.md). With the safeguards they
+/// The built-in rules against scams and spam (docs/rules/strangers.md). With the safeguards they
 /// hold content; without them they only open a case. Counts are quotas, so they hold across nodes,
 /// and a retry counts once. Call all functions on the given loop; arguments must exist until the
 /// result has been awaited.

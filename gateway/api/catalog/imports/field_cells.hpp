@@ -1,5 +1,5 @@
 #pragma once
-/// The fields of categories as the columns `field.<id>` of a CSV file (docs/market/importing.md).
+/// The fields of categories as the columns `field.<id>` of a CSV file (docs/rules/importing.md).
 /// This only converts: the listing checks the values. Immutable, so any thread may use it.
 
 #include <map>

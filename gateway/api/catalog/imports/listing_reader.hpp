@@ -1,5 +1,5 @@
 #pragma once
-/// Reads a file of listings (docs/market/importing.md): CSV, .xlsx or NDJSON. A mistake in a line
+/// Reads a file of listings (docs/rules/importing.md): CSV, .xlsx or NDJSON. A mistake in a line
 /// is the refusal of that line; only what makes the whole file uncertain is a problem. A large
 /// file takes too long for an event loop.
 
