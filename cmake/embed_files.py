@@ -1,6 +1,6 @@
-"""Writes a C++ file that contains all files of a folder, for gateway/pages/web_files.hpp.
+"""Writes a C++ file that contains all files of some folders, for gateway/pages/web_files.hpp.
 
-usage: embed_files.py FOLDER OUTPUT
+usage: embed_files.py OUTPUT FOLDER...
 """
 
 import gzip
@@ -54,9 +54,10 @@ extern "C" const char {name}[], {name}_end[];
 """
 
 
-def main(folder, output):
+def main(output, folders):
     declarations, rows = "", ""
-    files = {"/" + str(path.relative_to(folder)): path for path in folder.rglob("*")
+    files = {"/" + str(path.relative_to(folder)): path
+             for folder in folders for path in folder.rglob("*")
              if path.is_file() and path.suffix not in (".gz", ".br")}
     for number, (name, path) in enumerate(sorted(files.items())):
         suffix = path.suffix
@@ -67,7 +68,8 @@ def main(folder, output):
         symbol = f"web_file_{number}"
         declarations += BYTES.format(name=symbol, path=path)
         gzipped = gzip.compress(content, 9, mtime=0) if suffix in COMPRESSED else content
-        brotli = subprocess.check_output(BROTLI, input=content) if suffix == ".css" else content
+        is_shop_style = suffix == ".css" and name.startswith("/assets/")
+        brotli = subprocess.check_output(BROTLI, input=content) if is_shop_style else content
         compressed = ""
         for coding, short in ("gz", gzipped), ("br", brotli):
             if len(short) < len(content):
@@ -83,4 +85,4 @@ def main(folder, output):
     output.write_text(START + declarations + END % rows)
 
 
-main(pathlib.Path(sys.argv[1]).resolve(), pathlib.Path(sys.argv[2]))
+main(pathlib.Path(sys.argv[1]), [pathlib.Path(folder).resolve() for folder in sys.argv[2:]])

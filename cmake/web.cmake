@@ -1,4 +1,4 @@
-# Defines resalehub_web_files: the shop in web/, built by Vite and embedded in the program. npm
+# Defines resalehub_web_files: the shop in web/ and the manual in docs/, embedded in the program. npm
 # needs the network only for the first build, and after a change of web/package-lock.json.
 
 find_program(NPM npm REQUIRED)
@@ -7,6 +7,8 @@ set(RESALEHUB_WEB_DIR ${CMAKE_BINARY_DIR}/web CACHE PATH
 
 set(web ${CMAKE_SOURCE_DIR}/web)
 set(installed ${web}/node_modules/.package-lock.json)
+set(shop_files ${RESALEHUB_WEB_DIR}/files)
+set(manual_files ${RESALEHUB_WEB_DIR}/manual_files)
 set(embedded ${RESALEHUB_WEB_DIR}/web_files.cpp)
 file(GLOB_RECURSE web_sources CONFIGURE_DEPENDS ${web}/src/* ${web}/public/*
      ${CMAKE_SOURCE_DIR}/config/texts/*.json)
@@ -14,6 +16,12 @@ list(FILTER web_sources EXCLUDE REGEX "/keys\\.d\\.ts$")  # `npm run check` writ
 list(APPEND web_sources ${web}/index.html ${web}/package.json ${web}/tsconfig.json
      ${web}/vite.config.ts ${web}/compile_texts.ts ${web}/emit_licences.ts ${web}/console.html
      ${web}/server_manifest.ts)
+file(GLOB_RECURSE manual_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/*.md
+     ${CMAKE_SOURCE_DIR}/docs/images/* ${web}/manual/*.ts ${web}/manual/*.css)
+foreach(name README.md CONTRIBUTING.md CHANGELOG.md deploy/manual.py deploy/debian/shared_files.py
+             web/src/styles/tokens.css)
+  list(APPEND manual_sources ${CMAKE_SOURCE_DIR}/${name})
+endforeach()
 
 add_custom_command(
   OUTPUT ${installed}
@@ -24,14 +32,27 @@ add_custom_command(
   COMMENT "npm: packages of the shop"
   VERBATIM)
 add_custom_command(
-  OUTPUT ${embedded}
-  COMMAND ${NPM} run --silent build -- --outDir ${RESALEHUB_WEB_DIR}/files --emptyOutDir
-          --logLevel error
-  COMMAND /usr/bin/python3 ${CMAKE_SOURCE_DIR}/cmake/embed_files.py ${RESALEHUB_WEB_DIR}/files
-          ${embedded}
-  DEPENDS ${installed} ${web_sources} ${CMAKE_SOURCE_DIR}/cmake/embed_files.py
+  OUTPUT ${shop_files}.stamp
+  COMMAND ${NPM} run --silent build -- --outDir ${shop_files} --emptyOutDir --logLevel error
+  COMMAND ${CMAKE_COMMAND} -E touch ${shop_files}.stamp
+  DEPENDS ${installed} ${web_sources}
   WORKING_DIRECTORY ${web}
   COMMENT "vite: the shop"
+  VERBATIM)
+add_custom_command(
+  OUTPUT ${manual_files}.stamp
+  COMMAND ${CMAKE_COMMAND} -E rm -rf ${manual_files}
+  COMMAND /usr/bin/python3 ${CMAKE_SOURCE_DIR}/deploy/manual.py ${manual_files}/manual
+  COMMAND ${CMAKE_COMMAND} -E touch ${manual_files}.stamp
+  DEPENDS ${installed} ${manual_sources}
+  COMMENT "eleventy: the manual"
+  VERBATIM)
+add_custom_command(
+  OUTPUT ${embedded}
+  COMMAND /usr/bin/python3 ${CMAKE_SOURCE_DIR}/cmake/embed_files.py ${embedded} ${shop_files}
+          ${manual_files}
+  DEPENDS ${shop_files}.stamp ${manual_files}.stamp ${CMAKE_SOURCE_DIR}/cmake/embed_files.py
+  COMMENT "embedding the shop and the manual"
   VERBATIM)
 
 add_library(resalehub_web_files STATIC ${embedded})

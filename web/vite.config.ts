@@ -6,7 +6,7 @@ import { emitLicences } from './emit_licences';
 import { serverManifest } from './server_manifest';
 
 const node = process.env.RESALEHUB_URL ?? 'http://127.0.0.1:8080';
-const proxy = { '/v1': { target: node, ws: true, changeOrigin: false } };
+const proxy = { '/v1': { target: node, ws: true, changeOrigin: false }, '/manual/': node };
 
 /** The policy that the program sends with the page, so that `npm run preview` shows what it forbids. */
 const contentSecurityPolicy =

@@ -8,8 +8,8 @@ import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 # They keep their places relative to each other, so the manual's links and paths stay right.
-DOCUMENTS = ("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "docs", "deploy/proxy",
-             "deploy/monitoring")
+MANUAL = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "docs"]
+EXAMPLES = ["deploy/proxy", "deploy/monitoring"]
 LINK = re.compile(r"\[([^\[\]]*)\]\(([^()#:\s]+)(?:#[^()\s]*)?\)")
 
 
@@ -24,20 +24,25 @@ def copy(source: pathlib.Path, target: pathlib.Path) -> None:
 
 
 def replace_source_links(page: pathlib.Path, folder: pathlib.Path) -> None:
-    """Replaces each link to a source file, which the package lacks, with its text and path."""
+    """Replaces each link to a source file, which the folder lacks, with its text and path."""
 
     def replace(link: re.Match[str]) -> str:
         target = (page.parent / link[2]).resolve()
         if target.exists() or not target.is_relative_to(folder):
             return link[0]
         path = target.relative_to(folder)
-        return f"{link[1]} (`{path}` in the sources)" if (ROOT / path).exists() else link[0]
+        if not (ROOT / path).exists():
+            return link[0]
+        if link[1].strip("`/") == str(path):
+            return f"`{path}`"
+        return f"{link[1]} (`{path}` in the sources)"
 
     page.write_text(LINK.sub(replace, page.read_text(encoding="utf-8")), encoding="utf-8")
 
 
-def copy_manual(folder: pathlib.Path) -> None:
-    for name in DOCUMENTS:
+def copy_documents(names: list[str], folder: pathlib.Path) -> None:
+    """Copies files and folders of the checkout, for the package or for deploy/manual.py."""
+    for name in names:
         copy(ROOT / name, folder / name)
     for page in folder.rglob("*.md"):
         replace_source_links(page, folder)
@@ -53,5 +58,5 @@ def copy_demo(folder: pathlib.Path) -> None:
 
 if __name__ == "__main__":
     share = pathlib.Path(sys.argv[1]).resolve()
-    copy_manual(share / "doc/resalehub")
+    copy_documents(MANUAL + EXAMPLES, share / "doc/resalehub")
     copy_demo(share / "resalehub")

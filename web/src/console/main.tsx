@@ -88,6 +88,9 @@ function Console() {
               {title}
             </a>
           ))}
+          <a href="/manual/operate/console.html" target="_blank">
+            Guide
+          </a>
         </nav>
         <form role="search" onSubmit={withFields(({ entity = '' }) => search.run(entity.trim()))}>
           <input name="entity" aria-label="Id of an entity" placeholder="Any id, or an email address" required />

@@ -1,5 +1,5 @@
 /** The parts that all pages share: title, focus after navigation, and the states loading, failed and empty. */
-import { type ReactNode, useEffect, useRef } from 'react';
+import { createContext, type ReactNode, useContext, useEffect, useRef } from 'react';
 import { Link } from 'react-router-dom';
 
 import { Problem } from '../api/client';
@@ -8,6 +8,9 @@ import { useTexts } from '../texts/language';
 import { Button } from './button';
 import { Icon, type IconName } from './icons';
 import { problemText } from './problem';
+
+/** The link to the guide of a page, which `WithGuide` provides. */
+export const PageGuide = createContext<ReactNode>(null);
 
 interface PageProps {
   title: string;
@@ -25,11 +28,13 @@ interface PageProps {
 
 export function Page({ title, heading, ownHeading, hidesHeading, above, width = 'wide', children }: PageProps) {
   const { name } = useStorefront();
+  const guide = useContext(PageGuide);
   useEffect(() => {
     document.title = title === name ? title : `${title} · ${name}`;
   }, [title, name]);
   return (
     <main id="main" className={`page ${width}`}>
+      {guide}
       {above}
       {!ownHeading && <PageHeading isHidden={hidesHeading}>{heading ?? title}</PageHeading>}
       {children}

@@ -9,6 +9,7 @@ import { useStorefront } from '../market/storefront';
 import { useHasTrade } from '../office/has_trade';
 import type { ToolTexts } from '../texts/keys';
 import { useToolTexts } from '../texts/tool_texts';
+import { WithGuide } from './guide_link';
 import { Icon } from './icons';
 import { Message, Page } from './page';
 import { TroubleBanner } from './trouble_banner';
@@ -72,7 +73,9 @@ export function StaffOnly() {
         <TroubleBanner />
         <div className="staff">
           <Navigation own={own} current={current} />
-          <Outlet />
+          <WithGuide>
+            <Outlet />
+          </WithGuide>
         </div>
       </>
     );

@@ -7,6 +7,7 @@ import { useEffect, useRef } from 'react';
 import { Link, NavLink, Outlet, useBlocker, useLocation } from 'react-router-dom';
 
 import { useOwnerTexts } from '../../texts/owner_texts';
+import { WithGuide } from '../../ui/guide_link';
 import { Icon } from '../../ui/icons';
 import { Load, Message, Page } from '../../ui/page';
 import { useHasRole } from '../../ui/staff';
@@ -53,7 +54,9 @@ function Layout() {
     <div className="owner">
       <Navigation />
       <div className="owner-content">
-        <Outlet key={useDraft().generation} />
+        <WithGuide>
+          <Outlet key={useDraft().generation} />
+        </WithGuide>
         <SaveBar />
       </div>
     </div>

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 
 import { digitsOf } from '../../../texts/format';
 import { useOwnerTexts } from '../../../texts/owner_texts';
+import { ManualLink } from '../../../ui/guide_link';
 import { Button } from '../../../ui/button';
 import { Checkbox } from '../../../ui/forms/checkbox';
 import { useDraft } from '../draft';
@@ -21,7 +22,9 @@ export default function DutiesPage() {
       <SellerReport />
       <VatRecords />
       <Invoices />
-      <Panel title={t.notCovered} hint={t.notCoveredHint} />
+      <Panel title={t.notCovered} hint={t.notCoveredHint}>
+        <ManualLink page="market/duties" />
+      </Panel>
     </OwnerPage>
   );
 }

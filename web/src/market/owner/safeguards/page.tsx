@@ -4,6 +4,7 @@ import { Link } from 'react-router-dom';
 
 import { digitsOf, formatMoney } from '../../../texts/format';
 import { useOwnerTexts } from '../../../texts/owner_texts';
+import { ManualLink } from '../../../ui/guide_link';
 import { Checkbox } from '../../../ui/forms/checkbox';
 import { useStorefront } from '../../storefront';
 import { ProblemAt, useDraft } from '../draft';
@@ -89,7 +90,9 @@ function Parts() {
       <LimitPart name="forms_per_hour" />
       <LimitPart name="declines_per_hour" />
       <ThrowawayDomains />
-      <Panel title={t.further} hint={t.furtherHint} />
+      <Panel title={t.further} hint={t.furtherHint}>
+        <ManualLink page="rules/safeguards" />
+      </Panel>
     </>
   );
 }

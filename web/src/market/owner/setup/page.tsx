@@ -11,6 +11,7 @@ import { SignUpForm } from '../../../accounts/sign_up';
 import { api, bodyOf, Problem } from '../../../api/client';
 import { meQuery, queryClient, useMe } from '../../../api/queries';
 import { useOwnerTexts } from '../../../texts/owner_texts';
+import { WithGuide } from '../../../ui/guide_link';
 import { Failure, Loading, Message, Page } from '../../../ui/page';
 import { useHasRole } from '../../../ui/staff';
 import { defaultsQuery } from '../requests';
@@ -47,7 +48,15 @@ async function claimMarket(token: string) {
   return 'claimed';
 }
 
-export default function Setup() {
+export default function SetupPage() {
+  return (
+    <WithGuide>
+      <Setup />
+    </WithGuide>
+  );
+}
+
+function Setup() {
   const t = useOwnerTexts().owner.setup;
   const token = useToken();
   const me = useMe();

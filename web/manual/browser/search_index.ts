@@ -1,0 +1,57 @@
+/** Finds sections of the manual. The browser builds the index, because the excerpts need the whole text anyway. */
+import MiniSearch from 'minisearch';
+
+export interface SearchEntry {
+  /** The address of the section, from the root of the site. */
+  id: string;
+  /** The titles of the part and the page. */
+  place: string;
+  heading: string;
+  text: string;
+}
+
+/** Returns the best sections, each with an excerpt as its text. */
+export type Search = (query: string) => SearchEntry[];
+
+const resultsMax = 20;
+const excerptLength = 170;
+const stopWords = new Set(['a', 'an', 'the', 'to', 'of', 'how', 'do', 'i', 'my']);
+
+function normalise(word: string): string | null {
+  const lower = word.toLowerCase();
+  return stopWords.has(lower) ? null : lower.replace(/(...)s$/, '$1');
+}
+
+function excerptOf(text: string, phrases: string[]): string {
+  const lower = text.toLowerCase();
+  const found = phrases.map((phrase) => lower.indexOf(phrase)).find((position) => position >= 0) ?? 0;
+  const start = text.lastIndexOf(' ', found - excerptLength / 4) + 1;
+  const end = start + excerptLength;
+  return (start > 0 ? '… ' : '') + text.slice(start, end) + (end < text.length ? '…' : '');
+}
+
+export function createSearch(entries: SearchEntry[]): Search {
+  const fields = ['place', 'heading', 'text'];
+  const index = new MiniSearch<SearchEntry>({
+    fields,
+    storeFields: fields,
+    processTerm: normalise,
+    searchOptions: {
+      prefix: true,
+      combineWith: 'AND',
+      boost: { heading: 4 },
+      boostDocument: (id: string) => (/^(market|operate|api)\//.test(id) ? 2 : 1),
+    },
+  });
+  index.addAll(entries);
+  return (query) => {
+    const exact = index.search(query);
+    const hits = exact.length > 0 ? exact : index.search(query, { fuzzy: 0.25 });
+    return hits.slice(0, resultsMax).map(({ id, place, heading, text, terms }) => ({
+      id,
+      place,
+      heading,
+      text: excerptOf(text, [query.toLowerCase(), ...terms]),
+    }));
+  };
+}

@@ -1,0 +1,85 @@
+/**
+ * build.ts SOURCES FOLDER static|embedded: writes the manual as a site, with Eleventy. deploy/manual.py calls it with a
+ * copy of the Markdown files and pictures.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+import Eleventy from '@11ty/eleventy';
+import { build, type Rollup } from 'vite';
+
+import { addressOf, indexPath } from './addresses';
+import type { SearchEntry } from './browser/search_index';
+import { renderLayout, type Site } from './layout';
+import { type Page, renderPage } from './markdown';
+import { findPart, readParts } from './navigation';
+
+const here = posix.dirname(fileURLToPath(import.meta.url));
+const licenceFiles = [
+  'minisearch/LICENSE.txt',
+  'swagger-ui-dist/NOTICE',
+  'swagger-ui-dist/LICENSE',
+  'swagger-ui-dist/swagger-ui-bundle.js.LICENSE.txt',
+];
+
+async function writeAssets(folder: string): Promise<Pick<Site, 'script' | 'styles'>> {
+  const { output } = (await build({
+    configFile: false,
+    root: here,
+    base: './',
+    logLevel: 'error',
+    build: {
+      outDir: folder,
+      target: 'es2022',
+      modulePreload: false,
+      reportCompressedSize: false,
+      rollupOptions: { input: `${here}/browser/main.ts` },
+    },
+  })) as Rollup.RollupOutput;
+  const styles = output.find(({ fileName }) => /main-.*\.css$/.test(fileName))!;
+  return { script: output[0].fileName, styles: styles.fileName };
+}
+
+/** Reads the pages from the working folder, and returns them in a fixed order. */
+async function writePages(site: Site, folder: string): Promise<Page[]> {
+  const pages = new Map<string, Page>();
+  const permalink = ({ page }: { page: { inputPath: string } }) => addressOf(posix.normalize(page.inputPath));
+  const eleventy = new Eleventy('.', folder, {
+    config(configuration) {
+      configuration.setUseGitIgnore(false);
+      configuration.setTemplateFormats(['md']);
+      configuration.addGlobalData('permalink', () => permalink);
+      configuration.addPassthroughCopy({ 'docs/images/*.{png,svg,webp}': 'images' });
+      configuration.addExtension('md', {
+        compile: (text, path) => () => {
+          const page = renderPage(posix.normalize(path), text);
+          pages.set(page.path, page);
+          return renderLayout(site, page);
+        },
+      });
+    },
+  });
+  eleventy.disableLogger();
+  await eleventy.write();
+  return [...pages.keys()].sort().map((path) => pages.get(path)!);
+}
+
+function searchEntries({ parts }: Site, { path, title, sections }: Page): SearchEntry[] {
+  if (path === indexPath) return [];
+  return sections.map(({ level, anchor, heading, text }) => ({
+    id: addressOf(path) + (level > 1 ? `#${anchor}` : ''),
+    place: [findPart(parts, path)?.title, level > 1 && title].filter(Boolean).join(' › '),
+    heading,
+    text,
+  }));
+}
+
+const [sources, folder, kind] = process.argv.slice(2) as [string, string, string];
+const assets = await writeAssets(folder);
+process.chdir(sources);
+const site = { ...assets, parts: readParts(readFileSync(indexPath, 'utf8')), isStatic: kind === 'static' };
+const pages = await writePages(site, folder);
+writeFileSync(`${folder}/search.json`, JSON.stringify(pages.flatMap((page) => searchEntries(site, page))));
+const licences = licenceFiles.map((name) => `== ${name}\n\n${readFileSync(`${here}/../node_modules/${name}`, 'utf8')}`);
+writeFileSync(`${folder}/licences.txt`, licences.join('\n\n'));

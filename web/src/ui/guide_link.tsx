@@ -1,0 +1,28 @@
+/** Links to the manual. They open another tab, so that unsaved changes stay. */
+import './guide_link.css';
+
+import type { ReactNode } from 'react';
+import { useLocation } from 'react-router-dom';
+
+import { useTexts } from '../texts/language';
+import { findGuide } from './guides';
+import { Icon } from './icons';
+import { PageGuide } from './page';
+
+/** `page` is a path in docs/, without its ending. */
+export function ManualLink({ page, label }: { page: string; label?: string }) {
+  const t = useTexts();
+  return (
+    <a className="manual-link" href={`/manual/${page}.html`} hrefLang="en" target="_blank">
+      <Icon name="help" />
+      {label ?? t.manual.open}
+    </a>
+  );
+}
+
+/** Gives the `Page` inside it a link to its guide. */
+export function WithGuide({ children }: { children: ReactNode }) {
+  const t = useTexts();
+  const page = findGuide(useLocation().pathname);
+  return <PageGuide value={page && <ManualLink page={page} label={t.manual.guide} />}>{children}</PageGuide>;
+}
