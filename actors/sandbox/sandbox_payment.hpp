@@ -35,7 +35,7 @@ RESALEHUB_DESCRIBE_GROUP(capture_row, amount, checkout_id, returned, withheld, f
 /// Returns the one line of the statement that sums up a charge with its refunds and chargeback.
 psp::statement_line line_of(const charge_id& id, const capture_row& capture);
 
-/// The payment method "pm_sandbox_<name>" chooses a behaviour; docs/rules/payments.md describes
+/// The payment method "pm_sandbox_<name>" chooses a behaviour; docs/api/sandbox.md describes
 /// them. From `refused` on they need data format 7, cost fees, and their money is pending at first.
 BOOST_DEFINE_ENUM_CLASS(behaviour, success, declined, second_step, capture_declined, timeout,
                         delayed, lost_webhook, answers_twice, webhook_first, webhooks_reversed,

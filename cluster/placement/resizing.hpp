@@ -1,5 +1,5 @@
 #pragma once
-/// Decides when partitions split and merge (docs/operate/cluster.md). Few partitions are fast,
+/// Decides when partitions split and merge (docs/operate/partitions.md). Few partitions are fast,
 /// because each log entry then carries many decisions. So a cluster gets one partition for each
 /// actor worker, with equal shares of the slots, and more only where one is too busy or too large.
 ///

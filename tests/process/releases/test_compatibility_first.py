@@ -1,4 +1,4 @@
-"""The program keeps the interface of commit 56dc9fb. docs/operate/upgrade.md lists what differs."""
+"""The program keeps the interface of commit 56dc9fb. docs/operate/format2.md lists what differs."""
 
 import datetime
 import json
