@@ -1,5 +1,5 @@
-# Defines resalehub_web_files: the shop in web/ and the manual in docs/, embedded in the program. npm
-# needs the network only for the first build, and after a change of web/package-lock.json.
+# Defines resalehub_web_files: the shop in web/ and the manual in docs/, embedded in the program.
+# npm needs the network only for the first build, and after a change of web/package-lock.json.
 
 find_program(NPM npm REQUIRED)
 set(RESALEHUB_WEB_DIR ${CMAKE_BINARY_DIR}/web CACHE PATH

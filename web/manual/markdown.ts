@@ -24,13 +24,24 @@ export interface Page {
 const markdown = new MarkdownIt({ html: true });
 export const { escapeHtml } = markdown.utils;
 
+/** Gives all transitions between the same two states one arrow, which keeps a state machine narrow. */
+function mergeArrows(lines: string[]): string[] {
+  const labels = new Map<string, Set<string>>();
+  for (const line of lines) {
+    const [arrow = '', ...label] = line.split(' : ');
+    labels.set(arrow, new Set([...(labels.get(arrow) ?? []), ...label]));
+  }
+  return [...labels].map(([arrow, names]) => (names.size > 0 ? `${arrow} : ${[...names].join('<br>')}` : arrow));
+}
+
 function renderDiagram(source: string): string {
-  const lines = [...new Set(source.trim().split('\n'))];
+  const lines = source.trim().split('\n');
   if (lines.length < 2) return '';
-  // A state machine repeats an arrow for each role, and the renderer imports a font from another host.
-  const diagram = source.startsWith('stateDiagram') ? lines.join('\n') : source;
-  const svg = renderMermaidSVG(diagram, { muted: '#444444', padding: 12 }).replace(/@import .*/g, '');
-  const picture = `data:image/svg+xml,${svg.replace(/\s+/g, ' ').replace(/[%#'&]/g, (one) => `%${one.charCodeAt(0).toString(16)}`)}`;
+  const diagram = source.startsWith('stateDiagram') ? mergeArrows(lines).join('\n') : source;
+  const svg = renderMermaidSVG(diagram, { muted: '#444444', padding: 12 })
+    .replace(/@import .*/g, '') // a font from another host
+    .replace(/\s+/g, ' ');
+  const picture = `data:image/svg+xml,${svg.replace(/[%#'&]/g, (one) => `%${one.charCodeAt(0).toString(16)}`)}`;
   return `<div class="diagram" tabindex="0"><img alt="Diagram" src='${picture}'></div>\n`;
 }
 

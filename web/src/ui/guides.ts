@@ -11,7 +11,7 @@ const pathsByGuide = {
   extras: ['/owner/extras'],
   fees: ['/owner/fees'],
   fields: ['/owner/categories'],
-  'go-live': ['/owner', '/owner/go-live', '/owner/backups'],
+  'go-live': ['/owner', '/owner/go-live'],
   languages: ['/owner/languages', '/owner/regions'],
   lists: ['/staff/orders', '/staff/listings', '/staff/people', '/staff/coupons'],
   membership: ['/owner/membership', '/staff/members'],
@@ -21,8 +21,9 @@ const pathsByGuide = {
   safeguards: ['/owner/safeguards'],
   search: ['/owner/search', '/owner/places'],
   'seller-report': ['/staff/tax-report'],
-  services: ['/owner/services', '/owner/mails'],
+  services: ['/owner/services'],
   staff: ['/staff/tickets', '/staff/approvals', '/staff/audit-log'],
+  trouble: ['/owner/backups', '/owner/mails'],
 };
 
 /** Returns a page of the manual, such as `market/fees`. */
