@@ -15,7 +15,7 @@ constexpr parameter_spec report_fees_parameter{
     .name = "fees",
     .kind = parameter_kind::choice,
     .description =
-        "With `all`, the fees include labels and advertising, as the report demands. "
+        "With `all`, the fees include labels, advertising and extras, as the report demands. "
         "The default is `commission`.",
     .choices = "commission|all"};
 

@@ -31,7 +31,7 @@ std::vector<year_figures> figures_of(const balance::sales_view& sales,
 struct file_request {
   std::int64_t year;
   std::optional<user_id> only;  ///< empty: all reported sellers
-  bool has_all_fees;            ///< also labels and advertising
+  bool has_all_fees;            ///< also labels, advertising and extras
 };
 /// The caller must have checked the client's right to the file.
 download report_file(const file_request& wanted);
