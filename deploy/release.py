@@ -1,16 +1,21 @@
 #!/usr/bin/python3
-"""Writes the files of a release of the current commit to an empty folder: the Debian package, the
-Helm chart, the examples, a bill of materials, the changelog and their checksums."""
+"""Writes the files of a release of the current commit to an empty folder: the packages for Debian 12
+and 13 with their bills of materials, the manual as a site, the Helm chart, the examples, the
+changelog and their checksums."""
 
 import argparse
 import hashlib
 import json
 import pathlib
+import platform
+import shutil
 import subprocess
+import tempfile
 import tomllib
 import urllib.parse
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
+SUITES = {"bookworm", "trixie"}
 
 
 def run(*command):
@@ -45,19 +50,55 @@ def bill_of_materials(version, package):
                            for ecosystem, name, number in sorted(set(dependencies(package)))]}
 
 
+def write_package(program: str, folder: pathlib.Path) -> None:
+    """Writes the package for this system and its bill of materials to a folder without packages."""
+    run("deploy/debian/package.sh", program, folder)
+    [package] = folder.glob("*.deb")
+    bill = bill_of_materials(run(program, "--version"), package)
+    package.with_suffix(".cdx.json").write_text(json.dumps(bill, indent=1))
+
+
+def write_package_of_suite(suite: str, folder: pathlib.Path) -> None:
+    """Builds the program in that Debian, because it needs the libraries of that release."""
+    root = ROOT / "build/suites" / suite
+    # The first command also installs Python.
+    run("deploy/debian/in_suite.sh", suite, root, "sh", "-c",
+        "./run --release --build && rm -rf /package && deploy/release.py --package-only /package")
+    shutil.copytree(root / "package", folder, dirs_exist_ok=True)
+
+
+def write_site(program: str, folder: pathlib.Path) -> None:
+    with tempfile.TemporaryDirectory() as work:
+        run("deploy/manual.py", f"{work}/manual", "--program", program)
+        shutil.make_archive(str(folder / "manual"), "gztar", work, "manual")
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", type=lambda text: pathlib.Path(text).resolve())
-    parser.add_argument("--program", help="a built program; default: ./run --release --build")
+    parser.add_argument("--program", help="a built program, packaged for this system only; "
+                        "default: ./run --release --build")
+    parser.add_argument("--package-only", action="store_true",
+                        help="write only the package for this system and its bill of materials")
     parser.add_argument("--image", action="store_true", help="add the container image (Docker)")
     given = parser.parse_args()
     folder = given.folder
     if any(folder.glob("*")):
         parser.error(f"{folder} is not empty")
+    suites = SUITES - {platform.freedesktop_os_release().get("VERSION_CODENAME")}
+    if given.program or given.package_only:
+        suites = set()
+    elif run("git", "status", "--porcelain", "--untracked-files=no"):
+        parser.error("commit your changes first, so that all packages have the same sources")
     program = given.program or run("./run", "--release", "--build")
     version = run(program, "--version")
 
-    run("deploy/debian/package.sh", program, folder)
+    write_package(program, folder)
+    if given.package_only:
+        return
+    for suite in sorted(suites):
+        write_package_of_suite(suite, folder)
+    write_site(program, folder)
     run("git", "archive", "--prefix=resalehub/", "-o", folder / f"resalehub-{version}.tgz",
         "HEAD:deploy/helm")
     run("git", "archive", "-o", folder / "examples.tar.gz", "HEAD:deploy", "container", "proxy",
@@ -66,8 +107,6 @@ def main():
         image = f"resalehub:{version}"
         run("docker", "build", "--file", "deploy/container/Dockerfile", "--tag", image, ".")
         run("docker", "save", "--output", folder / "image.tar", image)
-    [package] = folder.glob("*.deb")
-    (folder / "sbom.cdx.json").write_text(json.dumps(bill_of_materials(version, package), indent=1))
     (folder / "CHANGELOG.md").write_bytes((ROOT / "CHANGELOG.md").read_bytes())
     sums = "".join(f"{hashlib.sha256(file.read_bytes()).hexdigest()}  {file.name}\n"
                    for file in sorted(folder.iterdir()))

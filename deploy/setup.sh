@@ -94,6 +94,16 @@ To run the tests:
     sh -c 'cp -r /checkout /source && cd /source && rm -rf build && ./test'"
 }
 
+# Prints the address from which apt gets Debian. Labels are known only after `apt-get update`.
+# shellcheck disable=SC2016 # apt expands it
+find_mirror() {
+  local release
+  release="Release: $(system_field VERSION_CODENAME)"
+  { apt-get indextargets --format '$(REPO_URI)' "$release" 'Label: Debian'
+    apt-get indextargets --format '$(REPO_URI)' "$release" 'Component: main' --no-release-info
+  } | sed -n 1p
+}
+
 # install_missing PACKAGE...
 install_missing() {
   local missing="" package

@@ -20,7 +20,7 @@ trap 'rm -rf "$work"' EXIT
 cp -r deploy/debian "$work"
 cd "$work"
 cat >debian/changelog <<END
-resalehub ($("$program" --version)) bookworm; urgency=medium
+resalehub ($("$program" --version)+deb$(system_field VERSION_ID)) $(system_field VERSION_CODENAME); urgency=medium
 
   * See CHANGELOG.md of this release.
 

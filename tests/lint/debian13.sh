@@ -16,16 +16,6 @@ list_packages() {
     tr ' ' '\n' | grep -xE 'g\+\+|catch2|.*-dev'
 }
 
-# Prints the address from which apt gets Debian. Labels are known only after `apt-get update`.
-# shellcheck disable=SC2016 # apt expands it
-find_mirror() {
-  local release
-  release="Release: $(system_field VERSION_CODENAME)"
-  { apt-get indextargets --format '$(REPO_URI)' "$release" 'Label: Debian'
-    apt-get indextargets --format '$(REPO_URI)' "$release" 'Component: main' --no-release-info
-  } | sed -n 1p
-}
-
 # download PACKAGE...: puts them and all that they depend on into apt/archives/. apt keeps this
 # machine's settings, such as a proxy, but has its own state and runs no hooks.
 download() {

@@ -522,12 +522,18 @@ def release(tmp_path_factory):
 
 
 def test_a_release_has_checksums_a_bill_of_materials_and_a_chart_of_its_version(release):
-    assert run_tool("sha256sum", "--check", "SHA256SUMS", cwd=release).count("OK") == 5
-    components = json.loads((release / "sbom.cdx.json").read_text())["components"]
+    assert run_tool("sha256sum", "--check", "SHA256SUMS", cwd=release).count("OK") == 6
+    [package] = release.glob("resalehub_*+deb1[23]_*.deb")
+    components = json.loads(package.with_suffix(".cdx.json").read_text())["components"]
     names = {one["name"] for one in components}
     assert {"raft", "react"} <= names and any(one.startswith("librocksdb") for one in names)
     chart = yaml.safe_load(run_tool("helm", "show", "chart", *release.glob("*.tgz")))
     assert chart["version"] == run_program("--version")[1].strip()
+
+
+def test_a_release_has_the_manual_as_a_site(release):
+    files = run_tool("tar", "--list", "--file", release / "manual.tar.gz").split()
+    assert {"manual/index.html", "manual/market/fees.html", "manual/images/fees.webp"} <= set(files)
 
 
 def test_lintian_accepts_the_package(release):
