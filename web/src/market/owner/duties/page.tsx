@@ -23,7 +23,7 @@ export default function DutiesPage() {
       <VatRecords />
       <Invoices />
       <Panel title={t.notCovered} hint={t.notCoveredHint}>
-        <ManualLink page="market/duties" />
+        <ManualLink page="rules/duties" />
       </Panel>
     </OwnerPage>
   );
@@ -126,7 +126,7 @@ function Notices() {
     <Duty name="notices">
       <strong>{t.owner.parts.clauses}</strong>
       <p className="quiet">{t.duties.hints.clauses}</p>
-      <div className="side-by-side">
+      <div className="side-by-side wide">
         {breaches.map((breach) => (
           <TextSetting
             key={breach}
