@@ -1,5 +1,6 @@
 """The manual agrees with the repository: its links, source paths, quoted tests and quoted code
 exist, each path of a page that another file names exists, and each picture is shown.
+The owner's guides have a picture each, and leave the API to other pages.
 
 A generated file counts as missing, so the result is the same before and after any build."""
 
@@ -9,6 +10,7 @@ import os
 import pathlib
 import re
 import subprocess
+import tomllib
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 # A block of code below a comment with a path stands, line by line, in that file.
@@ -18,6 +20,8 @@ LINK = re.compile(r"\]\(([^()\s]+)\)")
 QUOTED_TEST = re.compile(r"`(tests/[\w/]+\.(?:cpp|py)): ([^`]+)`")
 MANUAL_PATH = re.compile(r"(?:(?<![\w/.-])|(?<=doc/resalehub/))docs/[\w./-]*[\w/]")
 PICTURES = (".png", ".webp", ".svg", ".jpg")
+ROUTE_OR_JSON = re.compile(
+    r'\b(?:GET|POST|PUT|PATCH|DELETE) +`?/|/v1/|(?<![\w.])/admin/|```json|[{`]\s*"\w+" *:')
 NOT_SOURCES = re.compile(r"\.git|build(-.*)?|data(-cluster)?|node_modules|target|dist|__pycache__")
 
 
@@ -48,6 +52,10 @@ def read(path):
 
 def pages():
     return [path for path in files() if re.fullmatch(r"(docs/.*|[^/]*)\.md", path)]
+
+
+def guides():
+    return [page for page in pages() if page.startswith("docs/market/")]
 
 
 def quotes(text):
@@ -101,6 +109,9 @@ def test_each_check_finds_a_mistake():
     assert missing_sources("`tests/*.py`, `python3 tests/absent.py`, `a/b`") == ["tests/absent.py"]
     assert has_test("tests/docs_test.py", "test_each_check_finds_a_mistake")
     assert not has_test("tests/docs_test.py", "test_each_check")
+    for text in "`GET /readyz`", "`/v1/me`", "`/admin/market`", "```json", '{ "on": true }':
+        assert ROUTE_OR_JSON.search(text)
+    assert not ROUTE_OR_JSON.search('Open `/owner/fees`, and press "Save": the fee applies.')
 
 
 def test_a_generated_file_counts_as_missing():
@@ -137,6 +148,27 @@ def test_every_picture_is_shown():
     shown = {path for page in pages() for path, _ in links(page, read(page))}
     assert [path for path in files()
             if path.startswith("docs/") and path.endswith(PICTURES) and path not in shown] == []
+
+
+def test_one_command_takes_every_screenshot():
+    """Add a new screenshot to the table, and run `./run --pictures NAME`. Plots are SVG files."""
+    table = tomllib.loads(read("tests/pictures/pictures.toml"))
+    assert {pathlib.Path(path).name for path in files()
+            if path.startswith("docs/") and path.endswith(PICTURES) and not path.endswith(".svg")
+            } == {f"{name}.webp" for name in table}
+    scenes = re.findall(r"^def (\w+)", read("tests/pictures/scenes.py"), re.M)
+    assert {entry["scene"] for entry in table.values() if "scene" in entry} <= set(scenes)
+
+
+def test_every_guide_has_a_picture():
+    assert guides()
+    assert [page for page in guides()
+            if not any(path.endswith(PICTURES) for path, _ in links(page, read(page)))] == []
+
+
+def test_no_guide_has_a_route_or_json():
+    assert [(page, line) for page in guides() for line in read(page).splitlines()
+            if ROUTE_OR_JSON.search(line)] == []
 
 
 def test_the_index_links_to_every_page():

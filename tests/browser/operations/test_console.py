@@ -1,9 +1,7 @@
 """The operator's console in a real browser."""
 
-import os
 import re
 
-from conftest import ROOT
 from harness.cluster import Cluster
 from harness.node import Node
 from harness.story import Market
@@ -18,12 +16,9 @@ def region(page, name):
     return page.get_by_role("region", name=name, exact=True)
 
 
-def check_and_record(page, name):
+def assert_accessible(page):
     page.evaluate(AXE)
     assert violations(page) == ""
-    if os.environ.get("RESALEHUB_RECORD"):
-        page.screenshot(path=ROOT / "docs" / "images" / f"{name}.png",
-                        full_page=name == "console_cluster")
 
 
 def test_operator_signs_in_finds_an_account_and_is_sent_to_the_shop_for_disputes(browse):
@@ -68,7 +63,7 @@ def test_operator_adds_and_drains_nodes_and_sees_one_die(browse):
         rate = region(page, "Requests per second")
         wait_until(lambda: visitor.get("/v1/categories").expect(200)
                    and re.search("[1-9]", rate.inner_text()), "another node's requests show")
-        check_and_record(page, "console_cluster")
+        assert_accessible(page)
         page.get_by_label("Load of").select_option(cluster[0].name)
         assert not re.search("[1-9]", rate.inner_text())
 
@@ -107,7 +102,7 @@ def test_operator_follows_an_order_and_refunds_it_in_the_sandbox(browse, market)
     link(page, "order: placed").click()
     expect(region(page, "State")).to_contain_text(re.compile("after event.*Blue bicycle", re.S))
     expect(region(page, "State")).not_to_contain_text("DHL")
-    check_and_record(page, "console_order")
+    assert_accessible(page)
     link(page, "checkout: payment captured").click()
     expect(page.get_by_role("heading", name=checkout["id"])).to_be_visible()
 
@@ -123,4 +118,4 @@ def test_operator_kills_an_actor_and_sees_it_recover(browse):
         page.goto(f"http://{node.admin}/console#entities/{listing['id']}")
         button(page, "Kill the actor").click()
         expect(region(page, "Fault")).to_contain_text("A new actor answered at version 2")
-        check_and_record(page, "console_fault")
+        assert_accessible(page)

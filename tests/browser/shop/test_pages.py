@@ -1,10 +1,5 @@
-"""Every page of the shop, filled with the demo's data: accessible, and usable on a phone.
+"""Every page of the shop, filled with the demo's data: accessible, and usable on a phone."""
 
-With the environment variable RESALEHUB_RECORD=1 the tests also write the pictures that the manual
-shows to docs/images/.
-"""
-
-import base64
 import functools
 import os
 import statistics
@@ -99,13 +94,10 @@ PAGES = {
     "sell_listing": ("aino", "/sell/{listing}"),
     "sales": ("aino", "/orders?role=seller"),
 }
-# The pages of which the manual shows a picture.
-PICTURED = {"listing", "checkout", "order", "conversation", "payouts"}
 # The dark scheme changes only colours, and only these rules of axe-core look at them.
 COLOUR_RULES = ["color-contrast", "link-in-text-block"]
 LANGUAGES = {"en": "en-GB", "de": "de-DE"}
 JAVASCRIPT_BYTES_MAX = 150_000
-PICTURE_BYTES_MAX = 60_000
 AXE = (ROOT / "web" / "node_modules" / "axe-core" / "axe.min.js").read_text(encoding="utf-8")
 
 
@@ -203,20 +195,6 @@ def violations(page, **options):
     return "\n".join(found)
 
 
-def record(page, name):
-    """Writes a picture of the page as WebP, in the best quality that is small enough."""
-    page.wait_for_load_state("networkidle")  # drawings are loaded last
-    session = page.context.new_cdp_session(page)
-    for quality in range(90, 0, -10):
-        picture = base64.b64decode(session.send(
-            "Page.captureScreenshot", {"format": "webp", "quality": quality})["data"])
-        if len(picture) <= PICTURE_BYTES_MAX:
-            break
-    folder = ROOT / "docs" / "images"
-    folder.mkdir(parents=True, exist_ok=True)
-    (folder / f"{name}.webp").write_bytes(picture)
-
-
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("name", PAGES)
 def test_page_is_accessible(kept_tab, ids, name, language):
@@ -226,8 +204,6 @@ def test_page_is_accessible(kept_tab, ids, name, language):
     page.goto(path.format(**ids))
     wait_until_loaded(page)
     assert page.evaluate("document.documentElement.lang") == language
-    if os.environ.get("RESALEHUB_RECORD") and language == "en" and name in PICTURED:
-        record(page, name)
 
     page.evaluate("loadAxe()")
     assert violations(page) == ""
@@ -272,15 +248,3 @@ def test_client_types_match_the_api(node):
     """If this fails, run `npm run schema` in web/ with a running node."""
     subprocess.run(["npm", "run", "schema", "--", "--check"], cwd=ROOT / "web", check=True,
                    env=os.environ | {"RESALEHUB_URL": f"http://{node.http}"})
-
-
-@pytest.mark.skipif(not os.environ.get("RESALEHUB_RECORD"), reason="only records a picture")
-def test_record_wide_picture(chromium, node, ids):
-    """The picture at the top of the README."""
-    context = open_context(chromium, node.http, "mara@demo.example", demo.PASSWORD,
-                           viewport={"width": 1600, "height": 900})
-    page = context.new_page()
-    page.goto("/")
-    wait_until_loaded(page)
-    record(page, "front")
-    context.close()
