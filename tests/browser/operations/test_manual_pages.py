@@ -72,7 +72,7 @@ def test_viewer_shows_parameters_examples_and_schemas(reader):
     expect(reader.get_by_text("needs a bearer token")).to_be_visible()
     expect(reader.locator("table.parameters")).to_contain_text("Idempotency-Key")
     reader.get_by_role("tab", name="Schema").first.click()
-    expect(reader.get_by_role("tabpanel").first).to_contain_text("expected_total")
+    expect(reader.get_by_role("tabpanel").first).to_contain_text("coupon_codes")
     link(reader, "All operations").click()
     open_operation(reader, "GET /v1/legal")
     expect(reader.get_by_text("needs a bearer token")).to_be_hidden()

@@ -56,6 +56,8 @@ function showDocument(api: ApiDocument, viewer: HTMLElement): void {
 }
 
 export function startViewer(viewer: HTMLElement): void {
+  // Otherwise Swagger UI's scrolling library takes over links to anchors, and no `hashchange` follows.
+  Object.assign(window, { noZensmooth: true });
   const status = viewer.querySelector('[role=status]')!;
   const form = viewer.querySelector('form')!;
   const copy = location.search === '?admin' ? 'openapi-admin.json' : 'openapi.json';
