@@ -16,8 +16,8 @@ list(FILTER web_sources EXCLUDE REGEX "/keys\\.d\\.ts$")  # `npm run check` writ
 list(APPEND web_sources ${web}/index.html ${web}/package.json ${web}/tsconfig.json
      ${web}/vite.config.ts ${web}/compile_texts.ts ${web}/emit_licences.ts ${web}/console.html
      ${web}/server_manifest.ts)
-file(GLOB_RECURSE manual_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/*.md
-     ${CMAKE_SOURCE_DIR}/docs/images/* ${web}/manual/*.ts ${web}/manual/*.css)
+file(GLOB_RECURSE manual_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/*
+     ${web}/manual/*.ts ${web}/manual/*.css)
 foreach(name README.md CONTRIBUTING.md CHANGELOG.md deploy/manual.py deploy/debian/shared_files.py
              web/src/styles/tokens.css)
   list(APPEND manual_sources ${CMAKE_SOURCE_DIR}/${name})

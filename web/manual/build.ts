@@ -50,7 +50,10 @@ async function writePages(site: Site, folder: string): Promise<Page[]> {
       configuration.setUseGitIgnore(false);
       configuration.setTemplateFormats(['md']);
       configuration.addGlobalData('permalink', () => permalink);
-      configuration.addPassthroughCopy({ 'docs/images/*.{png,svg,webp}': 'images' });
+      configuration.addPassthroughCopy({
+        'docs/images/*.{png,svg,webp}': 'images',
+        'docs/reference/*.json': 'reference',
+      });
       configuration.addExtension('md', {
         compile: (text, path) => () => {
           const page = renderPage(posix.normalize(path), text);
