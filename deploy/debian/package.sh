@@ -44,6 +44,9 @@ Copyright 2026 Resale Hub
 
 The program contains RocksDB, copyright Facebook, Inc. and the LevelDB authors, under the Apache
 License 2.0: see /usr/share/common-licenses/Apache-2.0.
+
+Its manual contains Swagger UI, under the same licence, and MiniSearch, under the MIT licence. A node
+serves their notices at /manual/licences.txt.
 END
 dpkg-shlibdeps --warnings=0 $root/usr/bin/resalehub $clock
 dpkg-gencontrol -DBuilt-Using="rocksdb (= $(dpkg-query -Wf '${source:Version}' librocksdb-dev))"
