@@ -513,6 +513,7 @@ The shop is full: http://{address}
                       Staff need no second factor in the demo. In a real market they do.
   password            {PASSWORD}
   coupon              {COUPON["code"]}, for Aino's items in a cart
+  manual              http://{address}/manual/
 """, flush=True)
     return shop.has_owner()
 

@@ -54,6 +54,14 @@ def test_search_recovers_from_a_failure_and_leads_to_a_page(reader):
     expect(reader).to_have_url(re.compile("/manual/operate/backup.html"))
 
 
+def test_search_knows_the_words_of_a_founder(reader):
+    reader.goto("/manual/")
+    for word, guide in ("commission", "fees"), ("invite only", "membership"), ("RAM", "sizing"):
+        reader.get_by_label("Search the manual").fill(word)
+        best = reader.locator(".results a").first
+        expect(best).to_have_attribute("href", re.compile(f"/{guide}.html"))
+
+
 def test_page_is_accessible_and_fits_a_phone(reader):
     reader.goto("/manual/operate/backup.html")
     reader.evaluate(AXE)

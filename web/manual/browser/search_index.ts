@@ -30,6 +30,17 @@ function excerptOf(text: string, phrases: string[]): string {
   return (start > 0 ? '… ' : '') + text.slice(start, end) + (end < text.length ? '…' : '');
 }
 
+/** Prefers guides to the reference, and above all a guide's opening, which names its subject. */
+function weightOf(address: string): number {
+  if (/^(market|operate)\/[^#]*$/.test(address)) return 4;
+  return /^(market|operate|api)\//.test(address) ? 2 : 1;
+}
+
+/** A short word gets no correction, because it is one letter away from too many others. */
+function typosAllowedIn(word: string): number {
+  return Math.floor(word.length / 5);
+}
+
 export function createSearch(entries: SearchEntry[]): Search {
   const fields = ['place', 'heading', 'text'];
   const index = new MiniSearch<SearchEntry>({
@@ -40,13 +51,13 @@ export function createSearch(entries: SearchEntry[]): Search {
       prefix: true,
       combineWith: 'AND',
       boost: { heading: 4 },
-      boostDocument: (id: string) => (/^(market|operate|api)\//.test(id) ? 2 : 1),
+      boostDocument: weightOf,
     },
   });
   index.addAll(entries);
   return (query) => {
     const exact = index.search(query);
-    const hits = exact.length > 0 ? exact : index.search(query, { fuzzy: 0.25 });
+    const hits = exact.length > 0 ? exact : index.search(query, { fuzzy: typosAllowedIn });
     return hits.slice(0, resultsMax).map(({ id, place, heading, text, terms }) => ({
       id,
       place,
