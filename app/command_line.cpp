@@ -519,7 +519,8 @@ void add_ctl_command(CLI::App& app, const options& defaults, command_line& into)
 }  // namespace
 
 std::optional<int> parse_command_line(int count, const char* const* words, command_line& into) {
-  CLI::App app{"Resale Hub, a server for a second-hand marketplace"};
+  CLI::App app{
+      "Resale Hub, a server for a second-hand marketplace. A node serves the manual at /manual/."};
   app.set_version_flag("--version", program_version);
   app.require_subcommand(1);
   const options defaults;

@@ -369,7 +369,7 @@ std::optional<problem> request_dispatcher::check_admin_token(const http_request&
   }
   const auto matched = matcher_.match(request.method, request.path);
   if (matched && matched->row != nullptr && matched->row->is_static_page) return std::nullopt;
-  if (!matched && request.path.starts_with(manual_folder)) return std::nullopt;
+  if (!matched && (std::string{request.path} + '/').starts_with(manual_folder)) return std::nullopt;
   TRY(given, bearer_token_of(request));
   if (given && equals_in_constant_time(*given, token)) return std::nullopt;
   return problem{code::unauthenticated,

@@ -49,6 +49,7 @@ def test_both_listeners_serve_the_manual_without_a_token():
     with ProtectedNode(environment={"RESALEHUB_ADMIN_TOKEN": TOKEN}) as node:
         for client in Client(node.http), Client(node.admin):
             assert client.get("/manual/").field("Location") == INDEX
+            assert client.get("/manual").field("Location") == INDEX
             index = client.get(INDEX)
             assert index.field("X-Robots-Tag") == "noindex"
             assert index.field("Content-Security-Policy").startswith("default-src 'self';")
