@@ -59,3 +59,5 @@ add_library(resalehub_web_files STATIC ${embedded})
 target_link_libraries(resalehub_web_files PRIVATE resalehub_flags)
 # Link-time optimisation would separate the symbols of `asm` from the code that uses them.
 set_target_properties(resalehub_web_files PROPERTIES INTERPROCEDURAL_OPTIMIZATION OFF)
+# Through a unity source, ninja would notice a change in another build folder one build late.
+set_target_properties(resalehub_web_files PROPERTIES UNITY_BUILD OFF)
