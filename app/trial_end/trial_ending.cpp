@@ -147,16 +147,30 @@ result<done> trial_ending::coordinate() {
   const auto deadline = ports_.clock.steady_now() + agreement_time_max();
   do {
     send_own_message();
+    offer_leadership();
     // In this order: a refusal also ends a node's silence, and only the promises end the writes.
     const auto silent = find_silent_node();
     TRY_VOID(find_refusal());
-    if (!silent && leads_all_partitions() && !find_silent_node() && !find_refusal()) return done{};
-    if (ports_.clock.steady_now() >= deadline)
+    const auto map = node_->map().current();
+    if (!silent && !map->move && leads_all_partitions() && map->version == node_->map().version() &&
+        !find_silent_node() && !find_refusal())
+      return done{};
+    if (ports_.clock.steady_now() < deadline) continue;
+    if (!silent && map->move)
       return problem{code::deadline_exceeded,
-                     silent ? "The node " + *silent + " did not answer in time."
-                            : "The node " + own_.sender + " did not get all partitions in time."};
+                     "The cluster was still moving data between partitions. Try again later."};
+    return problem{code::deadline_exceeded,
+                   silent ? "The node " + *silent + " did not answer in time."
+                          : "The node " + own_.sender + " did not get all partitions in time."};
   } while (ports_.signals.pause(agreement_poll_interval));
   return problem{code::internal, "A signal has stopped the node " + own_.sender + "."};
+}
+
+/// The coordinator calls this, too: a node that is handing over begins no split or merge.
+void trial_ending::offer_leadership() {
+  const auto view = node_->admin().local_view();
+  for (const auto& [number, name] : view->names)
+    if (name == own_.attempt.coordinator) node_->offer_leadership_to(number);
 }
 
 /// A deposed leader may still believe that it leads, but not after a linearizable read.
@@ -186,8 +200,7 @@ result<done> trial_ending::follow() {
     send_own_message();
     const auto view = node_->admin().local_view();
     if (!view->connected.contains(coordinator) || !view->connected.at(coordinator)) break;
-    for (const auto& [number, name] : view->names)
-      if (name == coordinator) node_->offer_leadership_to(number);
+    offer_leadership();
   } while (ports_.clock.steady_now() < deadline && ports_.signals.pause(agreement_poll_interval));
   // After a promise, only the coordinator's next process can tell that the attempt has failed.
   if (!own_.refusal.empty()) return problem{code::invalid_transition, own_.refusal};

@@ -55,6 +55,7 @@ class trial_ending final : public trial_port, public push_sink {
   result<done> follow();
   std::optional<problem> find_refusal();
   std::optional<std::string> find_silent_node();
+  void offer_leadership();
   bool leads_all_partitions();
   milliseconds agreement_time_max() const;
 

@@ -201,6 +201,18 @@ def test_three_nodes_keep_every_acknowledged_write(start_node: StartNode,
     books.verify_if_traded(nodes)
 
 
+def test_a_running_split_ends_before_the_trial(start_node: StartNode) -> None:
+    nodes = start_three(start_node, {"cluster.partitions": 1})  # the founder keeps leading it
+    owner, seller = make_owner(nodes[0]), Market(nodes[0].http).seller()
+    listing = seller.sell()
+    Client(nodes[0].admin).post("/admin/partitions/0/split", {}).expect(200, 202)
+    wait_until(lambda: any("slot_copy_started" in one.log_text() for one in nodes),
+               "the split has begun", 30, 0.005)
+    end_trial(owner, nodes[0], "none").expect(202)
+    wait_for_mode(owner, nodes, "none")
+    assert seller.get_listing(listing)["title"] == listing["title"]
+
+
 def test_the_trial_goes_on_if_a_node_is_missing_or_refuses(start_node: StartNode) -> None:
     first, second, third = start_three(start_node, SMALL)
     owner = make_owner(first)
