@@ -16,6 +16,8 @@
 #include <sstream>
 #include <vector>
 
+#include "base/data_format.hpp"
+#include "base/encoding/compact_names.hpp"
 #include "base/encoding/message_pack.hpp"
 
 namespace resalehub {
@@ -60,6 +62,14 @@ constexpr const char* two_byte_names = R"(
   shipping_options standard standing started started_at stock_reserved subject text tracking_number
   unread until update updated_at url waiting waits_for_funds watching
 )";
+struct added_names {
+  std::uint32_t since_format;
+  const char* names;
+};
+constexpr added_names later_names[] = {{.since_format = 8, .names = R"(
+  counts declines declines_max goods has_asked_network lease lease_asked lease_ended lease_granted
+  leased leases may_pay network newcomer pieces quota regular replaced rival trust used window_end
+)"}};
 
 // MessagePack has these bytes for extensions, which this program does not use.
 enum compact_tag : std::uint8_t {
@@ -170,6 +180,11 @@ class well_known_names {
     pack(items_.emplace_back(), entity_id{});
     pack(items_.emplace_back(), id<0>{});
     add_words(two_byte_names);
+    formats_.resize(items_.size());
+    for (const auto& [format, names] : later_names) {
+      add_words(names);
+      formats_.resize(items_.size(), format);
+    }
     for (const auto& item : items_) {
       ends_.push_back(ends_of(item));
       slots_[find_slot(item, ends_.back())] = static_cast<std::uint16_t>(ends_.size());
@@ -180,9 +195,10 @@ class well_known_names {
     static const well_known_names names;
     return names;
   }
-  /// Returns the number of the name plus 1, or 0 if the item is none.
-  std::size_t find(std::string_view item, const item_ends& ends) const {
-    return slots_[find_slot(item, ends)];
+  /// Returns the number of the name plus 1, or 0 if the item is no name in this format.
+  std::size_t find(std::string_view item, const item_ends& ends, std::uint32_t format) const {
+    const std::size_t found = slots_[find_slot(item, ends)];
+    return found != 0 && formats_[found - 1] <= format ? found : 0;
   }
   /// Returns an empty text for an unknown number.
   std::string_view at(std::size_t number) const {
@@ -206,6 +222,7 @@ class well_known_names {
 
   std::vector<std::string> items_;
   std::vector<item_ends> ends_;
+  std::vector<std::uint32_t> formats_;  ///< that have added the names; 0 for the first names
   std::array<std::uint16_t, 4096> slots_{};
 };
 
@@ -230,7 +247,8 @@ class remembered_items {
 class compact_writer {
  public:
   /// No item takes more than twice its bytes.
-  explicit compact_writer(std::size_t packed_bytes) : out_(1 + 2 * packed_bytes, compact_marker) {}
+  compact_writer(std::size_t packed_bytes, std::uint32_t format)
+      : format_(format), out_(1 + 2 * packed_bytes, compact_marker) {}
 
   /// Returns false if the bytes, or a string that looks like a struct, are no sequence of items.
   bool add_items(std::string_view rest, std::size_t depth) {
@@ -262,7 +280,7 @@ class compact_writer {
 
   void add_scalar(std::string_view item) {
     const auto ends = ends_of(item);
-    if (const auto found = names_.find(item, ends); found != 0) return add_name(found - 1);
+    if (const auto found = names_.find(item, ends, format_); found != 0) return add_name(found - 1);
     if (remembered_items::accepts(item)) {
       auto& count_with_item = counts_[ends.hash() % counts_.size()];
       const auto later_items = static_cast<std::uint16_t>(remembered_.count() - count_with_item);
@@ -286,6 +304,7 @@ class compact_writer {
   }
 
   const well_known_names& names_ = well_known_names::all();
+  const std::uint32_t format_;
   std::string out_;
   std::size_t size_ = 1;
   remembered_items remembered_;
@@ -351,9 +370,13 @@ class compact_reader {
 }  // namespace
 
 std::string to_compact_form(std::string packed_bytes) {
+  return to_compact_form(std::move(packed_bytes), oldest_data_format);
+}
+
+std::string to_compact_form(std::string packed_bytes, std::uint32_t format) {
   // If a string only looks like a struct, such as a hash, the second attempt opens no string.
   for (const auto depth : {std::size_t{0}, nested_structs_max})
-    if (compact_writer writer{packed_bytes.size()}; writer.add_items(packed_bytes, depth))
+    if (compact_writer writer{packed_bytes.size(), format}; writer.add_items(packed_bytes, depth))
       return std::move(writer).take();
   return packed_bytes;
 }

@@ -1,6 +1,7 @@
 #include <catch2/catch.hpp>
 #include <random>
 
+#include "base/encoding/compact_names.hpp"
 #include "base/encoding/format_codec.hpp"
 #include "base/encoding/message_pack_json.hpp"
 #include "tests/support/hex.hpp"
@@ -50,9 +51,19 @@ TEST_CASE("the numbers of the well-known names never change") {
   std::string names;
   for (int tag = 0x20; tag <= 0xFF; tag = tag == 0x7F ? 0xE0 : tag + 1)
     names += compact_samples::expanded(std::string{compact_marker, static_cast<char>(tag)});
-  for (int number = 0; number < 1024; ++number)
-    names += compact_samples::expanded(std::string{
-        compact_marker, static_cast<char>(0xD4 + number / 256), static_cast<char>(number % 256)});
+  std::string of_format_8;
+  for (int number = 0; number < 1024; ++number) {
+    const std::string compact{compact_marker, static_cast<char>(0xD4 + number / 256),
+                              static_cast<char>(number % 256)};
+    const auto name = compact_samples::expanded(compact);
+    const bool is_added = name != "damaged" && to_compact_form(name, 7) == compact_marker + name;
+    names += is_added ? "damaged" : name;
+    if (is_added && to_compact_form(name, 8) == compact) of_format_8 += name.substr(1) + ' ';
+  }
+  CHECK(of_format_8 ==
+        "counts declines declines_max goods has_asked_network lease lease_asked lease_ended "
+        "lease_granted leased leases may_pay network newcomer pieces quota regular replaced rival "
+        "trust used window_end ");
   std::uint64_t hash = 0;
   for (const char one : names) hash = hash * 1'000'003 + static_cast<std::uint8_t>(one);
   CHECK(hash == 0x241114d5f9bccce5u);

@@ -5,6 +5,7 @@
 #include "actors/entity/retention_rule.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
 #include "base/bug.hpp"
+#include "base/encoding/compact_names.hpp"
 #include "storage/keys.hpp"
 
 namespace resalehub {
@@ -95,7 +96,7 @@ void write_record(const commit_context& context, const entity_id& entity,
                   const stored_entity_record& record, cached_entity& slot, write_list& rows) {
   slot.has_record = true;
   rows.put(family::records, keys::entity_record_key(context.partition, entity),
-           to_compact_form(encoded(record)));
+           to_compact_form(encoded(record), context.format));
 }
 
 void write_commit(const commit_context& context, const entity_id& entity,
@@ -106,10 +107,11 @@ void write_commit(const commit_context& context, const entity_id& entity,
   const bool needs_record = context.retention != nullptr;
   const bool shares_row = context.retention == nullptr || context.retention->events.empty();
   if (is_new && needs_record) write_record(context, entity, {}, slot, rows);
-  if (shares_row) histories.add(context.partition, entity, commit, is_new && !needs_record, rows);
+  if (shares_row)
+    histories.add(context.partition, context.format, entity, commit, is_new && !needs_record, rows);
   else
     rows.put(family::events, keys::event_key(context.partition, entity, commit.version),
-             to_compact_form(encoded(commit)));
+             to_compact_form(encoded(commit), context.format));
 }
 
 struct row_counter final : write_visitor {

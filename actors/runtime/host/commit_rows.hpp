@@ -44,6 +44,7 @@ struct commit_context {
   std::uint32_t day;          ///< see `day_in_outbox_numbers`
   std::string fired_timer;    ///< name of the timer that sent the command; empty if none did
   const retention_rule* retention;  ///< of the entity's kind
+  std::uint32_t format;             ///< of the cluster
 };
 
 /// Adds the events, snapshot, index rows and timers of the decision in `response` to `rows` or

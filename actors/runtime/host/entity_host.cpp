@@ -421,7 +421,8 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
        .day = day_in_outbox_numbers(response, ports_),
        .fired_timer =
            keys::is_timer(trigger) ? std::string(keys::parse_timer(trigger).name) : std::string{},
-       .retention = ports_.kinds(response.entity.kind)->retention},
+       .retention = ports_.kinds(response.entity.kind)->retention,
+       .format = ports_.entities->cluster_format()},
       response, slot, batches_.open.rows, batches_.open.histories, batches_.open.effects);
   feed_.append(std::move(decision.feed_events), batches_.open.rows);
   count(ports_.metrics, &runtime_metrics::commits);

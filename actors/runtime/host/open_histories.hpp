@@ -16,8 +16,8 @@ class open_histories {
  public:
   /// Adds a decision to the entity's open row, and writes that row to `rows` if it is full. With
   /// `is_first_row`, the decision opens a row that is stored under `first_row_version`.
-  void add(keys::partition_number partition, const entity_id& entity, const stored_commit& commit,
-           bool is_first_row, write_list& rows);
+  void add(keys::partition_number partition, std::uint32_t format, const entity_id& entity,
+           const stored_commit& commit, bool is_first_row, write_list& rows);
   /// Writes the entity's open row, if it has one. Call this when its snapshot is stored.
   void write_row(const entity_id& entity, write_list& rows);
   /// Writes all open rows. Call this before the batch is closed.
@@ -30,6 +30,7 @@ class open_histories {
   struct open_row {
     keys::partition_number partition = 0;
     bool is_first = false;
+    std::uint32_t format = 0;
     std::uint64_t version = 0;
     std::size_t decisions = 0;
     std::string packed_decisions = {};

@@ -174,9 +174,8 @@ TEST_CASE("the safeguards add little work to a chat message and a purchase") {
   auto budgets = without;
   for (auto& [action, counts] : budgets)
     for (auto& [name, count] : counts) count = count * 105 / 100;
-  // Two figures miss these 5 %: a purchase reads the seller's blocks, and its lease adds 6.3 %.
+  // One figure misses these 5 %: a purchase reads the seller's blocks.
   budgets["purchase"]["queries"] = without.at("purchase").at("queries") + 1;
-  budgets["purchase"]["row bytes"] = without.at("purchase").at("row bytes") * 1065 / 1000;
   const auto with = count_work(true);
   for (const auto& [action, counts] : with)
     for (const auto& [name, count] : counts) {
