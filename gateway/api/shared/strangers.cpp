@@ -121,6 +121,7 @@ task<std::optional<problem>> take_daily_permit(loop_state& loop, entity_id autho
       .window_ms = std::chrono::days{1},
       .subject = body_fingerprint_of(shared.keys.code, to_text(author) + to_text(subject))};
   auto request = request_to(id, permit, gateway_caller, shared.deadline());
+  request.needs_proof = false;  // a subject that a deposed leader has counted stays counted
   CO_TRY_VOID(co_await loop.entities->call(std::move(request)));
   co_return std::nullopt;
 }

@@ -161,6 +161,10 @@ task<result<checkout::start>> make_start_command(const request_context& context,
     CO_TRY_VOID(co_await check_recent_declines(context));
   CO_TRY(draft, co_await draft_from_source(context, body, reads));
   CO_TRY(start, co_await add_sale_facts(context, draft, body.seller_kind));
+  // A gift is paid at once, so the limit of unpaid pieces would let one person take them all.
+  for (const auto& line : start.lines)
+    if (!start.offer && line.listing.available > 0 && line.listing.unit_price.amount == 0)
+      CO_TRY_VOID(co_await count_contact(context, line.listing.listing_id));
   start.terms = context.services().options.order_terms;
   start.sells_labels = market_sells_labels(context);
   if (safeguards_in_force(context))

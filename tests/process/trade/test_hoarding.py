@@ -56,6 +56,19 @@ def buy_at_once(buyer, listing, method=CARD, quantity=1):
     return response
 
 
+def test_a_newcomer_cannot_take_all_gifts(start_node):
+    node = start_node()
+    change_market(node, safeguards=GUARDS | {"contacts_per_day": 2})
+    market = Market(node.http, node.admin)
+    seller, buyer = market.seller(), market.person()
+    *gifts, third = [seller.sell(price={"amount": 0, "currency": "EUR"}) for _ in range(3)]
+    for gift in gifts:
+        buy_at_once(buyer, gift).expect(201)
+    assert buy_at_once(buyer, third).expect(429)["meta"] == {"reason": "contacts", "limit": 2}
+    buy_at_once(buyer, seller.sell()).expect(201)
+    buy_at_once(market.person(), third).expect(201)
+
+
 def test_a_cart_over_the_limit_reserves_nothing(shop):
     seller, buyer = shop.seller(), shop.person()
     cart, listings = buyer.cart(), [seller.sell() for _ in range(5)]
