@@ -4,7 +4,6 @@ namespace resalehub::bench {
 namespace {
 
 constexpr std::size_t buyers = 64;
-constexpr std::size_t listings = 16;  ///< each buyer has a room for each of these
 
 std::string next_body() {
   std::string body = R"({"client_msg_id":")" + message_number() + R"(","text":")";
@@ -46,10 +45,16 @@ script chat_load::requests() {
           .take = [](std::size_t, const reply& answer) { expect(answer, 201); }};
 }
 
-chat_market::chat_market(const endpoint& to) {
+chat_market::chat_market(const endpoint& to, std::size_t listings) {
   const auto seller = sign_up_seller(to);
   people = sign_up(to, buyers);
   rooms = open_rooms(to, people, publish_listings(to, seller, {.listings = listings}));
+  send_all(to, {.count = rooms.size(),
+                .at =
+                    [&](std::size_t which) {
+                      return message_to({rooms[which].id, &seller});
+                    },
+                .take = [](std::size_t, const reply& answer) { expect(answer, 201); }});
 }
 
 }  // namespace resalehub::bench

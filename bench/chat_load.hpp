@@ -31,9 +31,10 @@ class chat_load {
 /// A request with a new message.
 request message_to(const owned& room);
 
-/// The chat rooms of 64 buyers about 16 listings.
+/// The chat rooms of 64 buyers about each listing. The seller has written in every room: before
+/// that, a buyer's text is also checked for copies, which takes two further requests.
 struct chat_market {
-  explicit chat_market(const endpoint& to);
+  explicit chat_market(const endpoint& to, std::size_t listings = 16);
 
   std::vector<person> people;
   std::vector<owned> rooms;

@@ -17,8 +17,8 @@ void measure_cluster_latency(const settings& all, report& into) {
   const work_directory place(all.directory);
   const local_nodes nodes(all, place.path(), node_count);
   const shop where(nodes.endpoints().front());
-  const auto rooms = open_rooms(nodes.endpoints().front(), where.people, {where.listings.front()});
-  chat_load messages(rooms);
+  const chat_market market(nodes.endpoints().front(), 1);
+  chat_load messages(market.rooms);
   wait_until_quiet(nodes);
 
   const auto seconds = all.seconds / node_count;
