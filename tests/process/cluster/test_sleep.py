@@ -3,7 +3,9 @@
 from concurrent.futures import ThreadPoolExecutor
 
 from harness.client import Client
-from harness.story import euros
+from harness.operating import metric, start_three
+from harness.story import RetryingMarket, euros
+from harness.waiting import wait_until
 
 # Only few entities fit into memory, and the state is written to disk all the time.
 OPTIONS = {"entities.memory_bytes": 1 << 20,
@@ -22,6 +24,20 @@ def test_a_thousand_entities_are_readable_with_few_in_memory(market, seller):
         parts = pool.map(read, [made[n::4] for n in range(4)])
     for n, part in enumerate(parts):
         assert part == made[n::4]
+
+
+def test_the_only_partition_that_a_node_leads_gets_all_its_memory(start_node):
+    budget = OPTIONS["entities.memory_bytes"]
+    nodes = start_three(start_node, {"cluster.partitions": 3, "entities.memory_bytes": budget})
+    seller = RetryingMarket(nodes[0].http).seller()
+
+    def fills_a_node():
+        for _ in range(20):
+            seller.draft(description="x" * 3000)
+        return any(0.9 * budget < metric(one, "resalehub_entities_loaded_bytes") <= budget
+                   for one in nodes)
+
+    wait_until(fills_a_node, "the seller's partition uses the memory of its leader", 60)
 
 
 def test_a_purchase_completes_while_its_entities_are_evicted(market, seller):
