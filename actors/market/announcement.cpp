@@ -52,20 +52,29 @@ notify_page page_of(const receive_answer& people) {
   return unpack_trusted<notify_page>(people.tag, "the tag of an answer is a page");
 }
 
-std::vector<effect> notify_people(const receive_answer& people, instant now) {
+decision<page_notified> notify_people(const notified_pages& notified, const receive_answer& people,
+                                      instant now) {
   auto page = page_of(people);
+  const auto last = notified.find(page.subject);
+  if (last != notified.end() && last->second.revision == page.revision &&
+      last->second.number >= page.number)
+    return {};
   index_rows_page rows;
   if (people.refused || !unpack(people.value, rows))
-    return {schedule(page, now + pause_between_pages)};
+    return {.effects = {schedule(page, now + pause_between_pages)}};
   if (rows.empty()) return {};
   const inbox::post_notice command{make_notice(page)};
   std::vector<effect> effects;
   for (const auto& [key, value] : rows)
     if (const auto id = row_key::id_at_end<user_id>(key); id && is_concerned(page, value))
       effects.emplace_back(send_to(messaging::inbox_of(*id), command));
+  const page_notified event{.subject = page.subject,
+                            .revision = page.revision,
+                            .number = page.number};
+  ++page.number;
   page.after = rows.back().first;
   effects.emplace_back(schedule(page, effects.empty() ? now : now + pause_between_pages));
-  return effects;
+  return {.events = {event}, .effects = std::move(effects)};
 }
 
 }  // namespace resalehub::announcement

@@ -1,8 +1,10 @@
 #pragma once
 /// Notifies people of fees or a legal page that apply from a later day (docs/rules/duties.md). The
 /// announcing entity reads the list of people page by page. Its position is in a timer or in the
-/// tag of a read, so it stores only the number of its latest announcement, and drops the steps of
-/// earlier ones. Values and pure functions, any thread.
+/// tag of a read. It drops the steps of earlier announcements, and of pages that it has notified.
+/// Values and pure functions, any thread.
+
+#include <map>
 
 #include "actors/entity/entity.hpp"
 
@@ -24,9 +26,19 @@ struct notify_page {
   std::uint64_t revision;
   std::optional<instant> starts_at;  ///< empty: the change will not come
   std::string after = {};            ///< the last key of the previous page
+  std::uint64_t number = 0;
   static constexpr std::uint32_t since_format = 8;
 };
-RESALEHUB_DESCRIBE(notify_page, subject, revision, starts_at, after)
+RESALEHUB_DESCRIBE(notify_page, subject, revision, starts_at, after, number)
+
+/// An event of the announcing entity, which keeps the latest one of each subject.
+struct page_notified {
+  std::string subject;
+  std::uint64_t revision;
+  std::uint64_t number;
+};
+RESALEHUB_DESCRIBE(page_notified, subject, revision, number)
+using notified_pages = std::map<std::string, page_notified>;
 
 /// Refuses a start that has passed or is too far away.
 std::optional<problem> check_start(instant starts_at, const std::string& pointer, instant now);
@@ -36,6 +48,7 @@ set_timer schedule(const notify_page& page, instant at);
 call_port read_people(const notify_page& page);
 notify_page page_of(const receive_answer& people);
 /// Returns the notices for the answer to `read_people`, and the timer of the next page.
-std::vector<effect> notify_people(const receive_answer& people, instant now);
+decision<page_notified> notify_people(const notified_pages& notified, const receive_answer& people,
+                                      instant now);
 
 }  // namespace resalehub::announcement

@@ -73,24 +73,27 @@ result<decision<event>> handle(const state& s, const announcement::notify_page& 
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
   if (!is_latest(s, announcement::page_of(c))) return decision<event>{};
-  return decision<event>{.effects = announcement::notify_people(c, ctx.now)};
+  auto step = announcement::notify_people(s.notified, c, ctx.now);
+  return decision<event>{.events = {step.events.begin(), step.events.end()},
+                         .effects = std::move(step.effects)};
 }
+
+void apply_event(state& s, const published& e) {
+  const auto& next = e.summary;
+  const auto before = find_in_force(s, next.page, next.published_at);
+  for (auto* list : {&s.latest, &s.earlier})
+    std::erase_if(*list, [&](const summary& one) { return one.page == next.page; });
+  if (next.starts_at) s.earlier.push_back(before);
+  s.latest.insert(std::ranges::lower_bound(s.latest, next.page, {}, &summary::page), next);
+}
+void apply_event(state& s, const announcement::page_notified& e) { s.notified[e.subject] = e; }
 
 }  // namespace
 
 RESALEHUB_SENDERS(sent<publish>{sent_by::staff},
                   sent<announcement::notify_page, receive_answer>{sent_by::self})
 RESALEHUB_DECIDE_BY_HANDLE()
-
-void apply(state& s, const event& e) {
-  const auto& next = std::get<published>(e).summary;
-  const auto before = find_in_force(s, next.page, next.published_at);
-  for (auto* list : {&s.latest, &s.earlier})
-    std::erase_if(*list, [&](const summary& one) { return one.page == next.page; });
-  if (next.starts_at) s.earlier.push_back(before);
-  s.latest.insert(std::ranges::lower_bound(s.latest, next.page, {}, &summary::page), next);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 result<reply_value> ask(const state& s, const query&, const context& ctx) {
   view shown{};
@@ -107,7 +110,8 @@ constexpr auto legal_events = make_event_types<summary>(
     {{"legal_page.published", "An administrator published a revision of a legal page."}});
 
 void add_feed_events(const state&, const event& e, feed_writer& feed) {
-  feed.add(legal_events["legal_page.published"], std::get<published>(e).summary, {});
+  if (const auto* one = std::get_if<published>(&e))
+    feed.add(legal_events["legal_page.published"], one->summary, {});
 }
 
 static std::optional<slot_number> slot_of_revision(std::string_view index, std::string_view key) {

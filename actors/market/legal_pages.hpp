@@ -63,9 +63,10 @@ struct state {
   std::uint64_t version = 0;
   /// For each of `latest` that has a start: the revision that applies until then.
   std::vector<summary> earlier = {};
-  static constexpr std::string_view packed_only_if_set[] = {"earlier"};
+  announcement::notified_pages notified = {};
+  static constexpr std::string_view packed_only_if_set[] = {"earlier", "notified"};
 };
-RESALEHUB_DESCRIBE(state, latest, version, earlier)
+RESALEHUB_DESCRIBE(state, latest, version, earlier, notified)
 
 /// Sent by an administrator. It replaces a revision that is announced and has not started.
 struct publish {
@@ -80,7 +81,7 @@ RESALEHUB_DESCRIBE(publish, page, text, requires_consent, markdown, starts_at)
 struct published {
   legal_pages::summary summary;
 };
-using event = std::variant<published>;
+using event = std::variant<published, announcement::page_notified>;
 RESALEHUB_DESCRIBE(published, summary)
 
 struct read {};

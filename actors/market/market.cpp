@@ -124,7 +124,9 @@ result<decision<event>> handle(const state& s, const announcement::notify_page& 
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
   if (!is_latest(s, announcement::page_of(c))) return decision<event>{};
-  return decision<event>{.effects = announcement::notify_people(c, ctx.now)};
+  auto step = announcement::notify_people(s.notified, c, ctx.now);
+  return decision<event>{.events = {step.events.begin(), step.events.end()},
+                         .effects = std::move(step.effects)};
 }
 
 result<decision<event>> handle(const state& s, const add_picture& c, const context& ctx) {
@@ -167,6 +169,7 @@ result<decision<event>> handle(const state&, const set_throwaway_domains& c, con
 void apply_event(state& s, const saved& e) { s.version_for_clients = e.summary.revision; }
 void apply_event(state& s, const duties_changed& e) { s.duties = e.duties; }
 void apply_event(state& s, const fees_announced& e) { s.announced = e.announced; }
+void apply_event(state& s, const announcement::page_notified& e) { s.notified[e.subject] = e; }
 void apply_event(state& s, const picture_added& e) { s.pictures.insert(e.hash); }
 void apply_event(state& s, const ownership_claimed& e) { s.first_owner = e.owner; }
 

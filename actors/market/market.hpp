@@ -74,9 +74,11 @@ struct state {
   std::uint64_t version = 0;
   std::optional<legal_duties> duties = {};  ///< of the newest revision, to report their changes
   since_format<8, fee_announcement> announced = {};
-  static constexpr std::string_view packed_only_if_set[] = {"duties"};
+  announcement::notified_pages notified = {};
+  static constexpr std::string_view packed_only_if_set[] = {"duties", "notified"};
 };
-RESALEHUB_DESCRIBE(state, version_for_clients, pictures, first_owner, version, duties, announced)
+RESALEHUB_DESCRIBE(state, version_for_clients, pictures, first_owner, version, duties, announced,
+                   notified)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -141,7 +143,8 @@ struct duties_changed {
 struct fees_announced {
   fee_announcement announced;
 };
-using event = std::variant<saved, picture_added, ownership_claimed, duties_changed, fees_announced>;
+using event = std::variant<saved, picture_added, ownership_claimed, duties_changed, fees_announced,
+                           announcement::page_notified>;
 RESALEHUB_DESCRIBE(fees_announced, announced)
 RESALEHUB_DESCRIBE(duties_changed, duties)
 RESALEHUB_DESCRIBE(saved, summary)

@@ -19,7 +19,8 @@ TEST_CASE("only the person consents, once for each published revision", "[legal]
 
 TEST_CASE("golden bytes of legal_pages and consents events decode", "[legal]") {
   const auto terms = legal_pages::page::terms;
-  check_golden<legal_pages::event>("legal_pages", {legal_pages::published{{terms, 2, 1, noon}}});
+  check_golden<legal_pages::event>("legal_pages", {legal_pages::published{{terms, 2, 1, noon}},
+                                                   announcement::page_notified{"terms", 2, 1}});
   check_golden<event>("consents", {accepted{nth<user_id>(1), {terms, 2}, noon}});
 }
 

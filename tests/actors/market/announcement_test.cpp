@@ -21,17 +21,27 @@ TEST_CASE("an announcement of fees goes to sellers who are not banned, page by p
   add(nth<user_id>(2), {.status = "banned", .marks = {"seller_account"}});
   add(nth<user_id>(3), {.status = "good"});
   announcement::notify_page step{.subject = "fees", .revision = 1, .starts_at = noon};
-  const auto effects = announcement::notify_people({packed(step), packed(rows)}, noon);
+  announcement::notified_pages notified;
+  const auto answer = [&](const std::string& value, const std::optional<problem>& refusal = {}) {
+    const auto made = announcement::notify_people(notified, {packed(step), value, refusal}, noon);
+    for (const auto& one : made.events) notified[one.subject] = one;
+    return made.effects;
+  };
+  const auto effects = answer(packed(rows));
+  CHECK(answer(packed(rows)).empty());
   REQUIRE(effects.size() == 2);
   CHECK(std::get<send>(effects[0]).to == messaging::inbox_of(nth<user_id>(1)));
   step.after = rows.back().first;
+  step.number = 1;
   CHECK(std::get<set_timer>(effects[1]).command == pack_command(step));
   CHECK(std::get<set_timer>(effects[1]).at == noon + announcement::pause_between_pages);
 
-  const auto repeated =
-      announcement::notify_people({packed(step), "", problem{code::gone, ""}}, noon);
+  const auto repeated = answer("", problem{code::gone, ""});
   CHECK(std::get<set_timer>(repeated.at(0)).command == pack_command(step));
-  CHECK(announcement::notify_people({packed(step), packed(index_rows_page{})}, noon).empty());
+  CHECK(answer(packed(index_rows_page{})).empty());
+  CHECK(answer(packed(rows)).size() == 2);
+  step = {.subject = "fees", .revision = 2, .starts_at = noon};
+  CHECK(answer(packed(rows)).size() == 2);
 }
 
 TEST_CASE("an announcement that is replaced never applies, and its mailing stops") {
