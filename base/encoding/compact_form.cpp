@@ -222,7 +222,7 @@ class well_known_names {
 
   std::vector<std::string> items_;
   std::vector<item_ends> ends_;
-  std::vector<std::uint32_t> formats_;  ///< that have added the names; 0 for the first names
+  std::vector<std::uint32_t> formats_;  ///< the first format of each name; 0: every format
   std::array<std::uint16_t, 4096> slots_{};
 };
 

@@ -336,7 +336,7 @@ std::map<keys::partition_number, const group_report*> controller_actor::newest_r
 /// The controller entity makes the map that starts a move, and the move's source the next two.
 void controller_actor::exchange_maps(const controller::view& record) {
   const auto known = node_.map.current();
-  // The data of a node that has stopped during a move is of no use for `stopped_market`.
+  // A stopping node starts no move, because a trial cannot end while slots are being moved.
   if (stopping_ && record.map.is_copying()) return;
   if (record.map.version > known->version) caf::anon_send(node_.peer_router, record.map);
   else if (record.map.version < known->version)
