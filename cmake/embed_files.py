@@ -29,14 +29,9 @@ START = """\
 
 END = """\
 namespace resalehub {
-namespace {
-constexpr std::string_view view(const char* begin, const char* end) {
-  return {begin, static_cast<std::size_t>(end - begin)};
-}
-}  // namespace
 
 const web_file* find_web_file(std::string_view path) {
-  static const web_file files[] = {
+  static constexpr web_file files[] = {
 %s  };
   const auto* const found = std::lower_bound(
       std::begin(files), std::end(files), path,
@@ -49,8 +44,8 @@ const web_file* find_web_file(std::string_view path) {
 
 # The assembler copies the file into the program, which is faster than compiling its bytes.
 BYTES = """\
-asm(".section .rodata\\n{name}:\\n.incbin \\"{path}\\"\\n{name}_end:\\n.byte 0\\n.previous\\n");
-extern "C" const char {name}[], {name}_end[];
+asm(".section .rodata\\n{name}:\\n.incbin \\"{path}\\"\\n.byte 0\\n.previous\\n");
+extern "C" const char {name}[];
 """
 
 
@@ -76,12 +71,12 @@ def main(output, folders):
                 short_path = path.with_name(f"{path.name}.{coding}")
                 short_path.write_bytes(short)
                 declarations += BYTES.format(name=f"{symbol}_{coding}", path=short_path)
-                compressed += f", view({symbol}_{coding}, {symbol}_{coding}_end)"
+                compressed += f", {{{symbol}_{coding}, {len(short)}}}"
             else:
                 compressed += ", {}"
         tag = hashlib.sha256(content).hexdigest()[:16]
         rows += (f'      {{"{name}", "{media_type}", "\\"{tag}\\"",\n'
-                 f"       view({symbol}, {symbol}_end){compressed}}},\n")
+                 f"       {{{symbol}, {len(content)}}}{compressed}}},\n")
     output.write_text(START + declarations + END % rows)
 
 
