@@ -141,7 +141,8 @@ task<std::optional<problem>> count_contact(const request_context& context, listi
   auto refusal =
       co_await take_daily_permit(context.loop, context.user(), std::move(name), about, limit);
   if (!refusal || refusal->code != code::rate_limited) co_return refusal;
-  refusal->detail = "You have reached your daily limit of listings to ask about.";
+  refusal->detail =
+      "You have reached your daily limit of listings to ask about or to take for free.";
   co_return std::move(*refusal).with("reason", "contacts").with("limit", limit);
 }
 
