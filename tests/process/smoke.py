@@ -11,6 +11,7 @@ import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
+import surroundings  # noqa: E402
 from harness.client import Client  # noqa: E402
 from harness.node import Node  # noqa: E402
 from harness.story import DECLINED_CARD, Market  # noqa: E402
@@ -79,6 +80,7 @@ def check(holds):
 
 
 def run(program, built_s):
+    surroundings.reset()
     step = Steps().run
     node = Node(program=program)
     try:

@@ -1,5 +1,5 @@
 """Removes what a test process inherits from its caller and would pass on to the programs that it
-starts. Both conftest.py files call this before any test."""
+starts. Both conftest.py files and smoke.py call this before any test."""
 
 import os
 import signal
@@ -19,6 +19,14 @@ def stop_passing_on_ignored_signals():
             signal.signal(number, lambda *_: None)
 
 
+def bypass_proxies_for_loopback():
+    """urllib and curl would send even requests for this machine to a proxy."""
+    direct = os.environ.get("no_proxy") or os.environ.get("NO_PROXY", "")
+    if direct != "*":
+        os.environ["no_proxy"] = f"127.0.0.1,localhost,::1,{direct}".rstrip(",")
+
+
 def reset():
+    bypass_proxies_for_loopback()
     use_utc()
     stop_passing_on_ignored_signals()
