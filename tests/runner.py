@@ -29,6 +29,7 @@ import re
 import signal
 import subprocess
 import sys
+import threading
 import time
 import xml.etree.ElementTree as tree
 
@@ -353,6 +354,18 @@ def test_environment(folder, sanitizer, output):
     }
 
 
+running_jobs = set()  # their processes
+stopping = threading.Event()
+
+
+def stop_jobs_and_exit(number, _):
+    """Each job has its own session, so a signal from the terminal does not reach it."""
+    stopping.set()
+    for process in list(running_jobs):
+        process.kill()  # `run` then ends the rest of its group
+    sys.exit(128 + number)
+
+
 def run(job, environment):
     """Returns the outcome of the job and its times."""
     started = time.monotonic()
@@ -365,12 +378,16 @@ def run(job, environment):
     with open(job.results.with_suffix(".log"), "w+", errors="replace") as printed:
         process = subprocess.Popen(command, cwd=ROOT, env=environment, stdout=printed,
                                    stderr=subprocess.STDOUT, start_new_session=True)
+        running_jobs.add(process)
+        if stopping.is_set():
+            process.kill()
         try:
             status = process.wait(seconds_max * (IDLE_JOB_FACTOR if job.is_idle else 1))
         except subprocess.TimeoutExpired:
             status = "timeout"
         finally:
             end_group(process)
+            running_jobs.remove(process)
         printed.seek(0)
         text = printed.read()
     results = job.results.read_text(errors="replace") if job.results.exists() else ""
@@ -396,6 +413,8 @@ def sanitizer_reports(output):
 
 def run_all(jobs, environment, total):
     """Runs the jobs, prints their outcomes and adds them to `total`. Returns the times by name."""
+    signal.signal(signal.SIGINT, stop_jobs_and_exit)
+    signal.signal(signal.SIGTERM, stop_jobs_and_exit)
     queue = schedule.Queue(jobs, schedule.read_times(schedule.RECORDED.read_text()),
                            len(os.sched_getaffinity(0)), bool(environment["RESALEHUB_SANITIZE"]))
     times = {}

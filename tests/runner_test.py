@@ -1,6 +1,8 @@
 """Tests of tests/runner.py, which runs and counts the tests for ./test."""
 
+import os
 import pathlib
+import subprocess
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
@@ -213,3 +215,18 @@ def test_a_name_selects_python_files_by_file_or_folder_and_else_tests_by_words(t
     assert buying in whole_files("browser") and coupons not in whole_files("browser")
     assert {tuple(job.command[-2:]) for job in runner.pytest_jobs("", "open gate", tmp_path)} == {
         ("-k", "open and gate")}
+
+
+def test_a_signal_ends_the_running_jobs(tmp_path):
+    pipe = tmp_path / "pipe"
+    os.mkfifo(pipe)
+    script = f"""
+import pathlib, runner
+job = runner.Job("endless", ["sh", "-c", "exec sleep 600 >{pipe}"], pathlib.Path("{pipe}.xml"),
+                 runner.parse_catch)
+runner.run_all([job], runner.test_environment("build", "", "."), runner.Outcome())"""
+    process = subprocess.Popen([sys.executable, "-c", script], cwd=runner.ROOT / "tests")
+    with open(pipe) as output:
+        process.terminate()
+        assert process.wait(60) == 143
+        assert output.read() == ""
