@@ -55,7 +55,12 @@ std::string format_nodes(const std::vector<node_summary>& nodes) {
 
 std::string format_gate(const format_status& status) {
   const auto current = "data format " + std::to_string(status.data_format);
-  if (status.data_format >= status.program_format) return current + ": the gate is open";
+  if (status.data_format >= status.program_format)
+    return current + ": the gate is open" +
+           (status.program_format < data_format
+                ? "\nThe node runs an older version than this command. To upgrade it to format " +
+                      std::to_string(data_format) + ", restart it with the new program."
+                : "");
   const auto text_of = [](std::optional<std::uint32_t> format) {
     return format ? std::to_string(*format) : "unknown";
   };
