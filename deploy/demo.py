@@ -232,10 +232,12 @@ class Shop:
             self.post(name, "/v1/auth/otp/verify", {"otp_id": sent["otp_id"], "code": codes[0]})
 
     def hire(self, admin, name, display_name, role):
-        """Returns false if the admin listener wants a token. Such a node is no playground, and
-        must not get an administrator whose password everybody knows."""
+        """Returns false if the admin listener wants a token, or if the market has its own staff.
+        Such a node is no playground, and must not get staff whose password everybody knows."""
         operator = Client(admin)
-        if operator.call("GET", "/admin/users").status == 401:
+        staff = operator.call("GET", "/admin/users")
+        if staff.status == 401 or any(not (one["email"] or "").endswith("@demo.example")
+                                      for one in staff.expect(200)["data"]):
             return False
         self.sign_up(name, display_name)
         path = f"/admin/users/{self.send(name, 'GET', '/v1/me')['id']}/roles"
@@ -503,13 +505,15 @@ def fill(address, admin=None):
     """Returns whether this run has given the market an owner."""
     shop = Shop(address)
     if not shop.sign_in("visitor", statuses=(200, 401)):
+        print("Filling the shop.", flush=True)
         stock(shop, admin)
     print(f"""
 The shop is full: http://{address}
   mara@demo.example   buys: has a cart, orders and unread messages
   aino@demo.example   sells: has listings, sales, a balance, and offers and questions to answer
   admin@demo.example  is the owner: changes look, fields and fees at http://{address}/owner
-                      (like moderator@ and support@, only if the admin listener is open)
+                      (like moderator@ and support@, only if the admin listener is open and
+                      the market has no staff of its own)
                       Staff need no second factor in the demo. In a real market they do.
   password            {PASSWORD}
   coupon              {COUPON["code"]}, for Aino's items in a cart
@@ -572,6 +576,9 @@ def stock_in_the_past(program: str, options: list[str], data: pathlib.Path) -> N
                 print("Stopped. The next start begins the demo again.")
                 sys.exit(0)
             log.seek(0)
+            if isinstance(error, SystemExit):  # the node did not start, and has said why
+                sys.exit("".join(line for line in log if line.startswith("resalehub:"))
+                         + f"the demo's node ended with status {error}")
             sys.exit(f"{''.join(log.readlines()[-5:])}the demo failed: {error}")
         process.terminate()
         process.wait()
@@ -581,8 +588,14 @@ def start_and_fill(program, options):
     if data := find_new_playground(program, options):
         stock_in_the_past(program, options, data)
     process, addresses = start(program, options)
+    stopped = threading.Event()
+
+    def stop(*_: object) -> None:
+        stopped.set()
+        process.terminate()
+
     for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, lambda *_: process.terminate())
+        signal.signal(number, stop)
     signal.signal(signal.SIGHUP, lambda *_: process.send_signal(signal.SIGHUP))
     try:
         wait_until_ready(addresses[0])
@@ -591,6 +604,9 @@ def start_and_fill(program, options):
         if process.poll() is None:
             process.terminate()
         process.wait()
+        if stopped.is_set():
+            print("Stopped. The next start fills the rest of the shop.")
+            return 0
         sys.exit(f"the demo failed: {error}")
     for line in process.stdout:
         # The node has printed the link for a first owner meanwhile, which no longer works.

@@ -67,6 +67,20 @@ def test_another_system_is_told_what_is_missing_and_how_to_use_a_container(run_o
     assert "docker compose -f deploy/container/compose.yaml up" in ended.stderr
 
 
+@pytest.mark.parametrize("options, start", [
+    ("", "serve --data-dir {}/data"),
+    ("--demo", "serve --data-dir {}/data-demo"),
+    ("--links.port=0 --demo", "serve --data-dir {}/data-demo"),
+    ("--demo --data-dir mine", "serve"),
+    ("--dir mine --nodes 3", "up"),
+])
+def test_each_kind_of_market_has_its_own_folder(run_on, tmp_path, options, start):
+    (tmp_path / "build").mkdir()
+    (tmp_path / "build/resalehub").symlink_to("/bin/echo")
+    ended, _ = run_on(DEBIAN_13, f"./run {options}")
+    assert ended.stdout.split() == f"{start.format(tmp_path)} {options}".split()
+
+
 @pytest.mark.parametrize("variables", [{}, {"CI": "true"}], ids=["elsewhere", "ci"])
 def test_warnings_are_errors_only_in_ci(run_on, variables):
     _, words = run_on(DEBIAN_13, "./run --build", **variables)

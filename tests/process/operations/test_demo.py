@@ -12,7 +12,7 @@ from harness.journal import check_journal
 from harness.market import change_market, setup_link
 from harness.node import ROOT, Node, binary, clean_environment, free_port
 from harness.shims import ShiftedClock
-from harness.story import euros
+from harness.story import Market, euros
 from harness.waiting import TIMEOUT_FACTOR, wait_until
 
 # When the demo starts, with the offset of the machine's time zone. The market's is Europe/Berlin.
@@ -84,6 +84,22 @@ def test_the_demo_keeps_settings_that_were_saved_before(new_node):
     saved = change_market(new_node, name="Attic")
     run_demo(new_node)
     assert Client(new_node.http).get("/v1/market").expect(200) == saved
+
+
+def test_the_demo_adds_no_staff_to_a_market_that_has_an_owner(new_node):
+    owner = Market(new_node.http).person()
+    operator = Client(new_node.admin)
+    operator.put(f"/admin/users/{owner.id}/roles", {"roles": ["administrator"]}).expect(200)
+    assert "The shop is full" in run_demo(new_node)
+    assert [one["id"] for one in operator.get_all("/admin/users")] == [owner.id]
+
+
+def test_the_demo_names_a_port_that_is_in_use(new_node, tmp_path):
+    command = [sys.executable, ROOT / "deploy/demo.py", binary(), "--data-dir", tmp_path,
+               "--http", new_node.http, "--admin", f"127.0.0.1:{free_port()}", "--links.port=0"]
+    ended = subprocess.run(command, env=clean_environment(), capture_output=True, text=True,
+                           timeout=60 * TIMEOUT_FACTOR)
+    assert ended.returncode == 1 and "Address already in use" in ended.stderr.splitlines()[0]
 
 
 @contextlib.contextmanager
