@@ -133,6 +133,7 @@ def test_a_rolling_upgrade_and_its_rollback_lose_no_request(previous, figure):
 def test_the_open_gate_keeps_the_previous_version_out(previous, start_node):
     node = start_node({"links.port": free_port()}, program=previous)
     person = Market(node.http).person()
+    wait_until(lambda: "is open" in ctl_format(node)[1], "the cluster is founded", 10, 0.2)
     assert "runs an older version" in ctl_format(node)[1]
     node.stop()
     node.program = binary()
