@@ -58,8 +58,8 @@ std::string format_gate(const format_status& status) {
   if (status.data_format >= status.program_format)
     return current + ": the gate is open" +
            (status.program_format < data_format
-                ? "\nThe node runs an older version than this command. To upgrade it to format " +
-                      std::to_string(data_format) + ", restart it with the new program."
+                ? "\nThe node runs an older version than this command. See \"Upgrade and "
+                  "rollback\" in the manual."
                 : "");
   const auto text_of = [](std::optional<std::uint32_t> format) {
     return format ? std::to_string(*format) : "unknown";
