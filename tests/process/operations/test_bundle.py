@@ -3,9 +3,11 @@
 import resource
 
 from harness.backups import SECRET, Backups
+from harness.client import Client
 from harness.node import Node
 from harness.operating import run_with_options
 from harness.story import Market
+from harness.waiting import wait_until
 
 
 def test_the_bundle_has_the_state_but_no_secret_and_no_person(start_node, tmp_path):
@@ -14,6 +16,8 @@ def test_the_bundle_has_the_state_but_no_secret_and_no_person(start_node, tmp_pa
         "mail.from": "olga@shop.example", "otlp.url": "http://127.0.0.1:1/hush?k=v"})
     seller = Market(node.http).seller()
     seller.sell()
+    operator = Client(node.admin)
+    wait_until(lambda: operator.get("/admin/replicas").expect(200), "the node lists its replicas")
     bundle = tmp_path / "bundle.txt"
 
     def write():
