@@ -32,7 +32,7 @@ def internet():
 @pytest.fixture(scope="module")
 def node(internet):
     options = {"webhooks.timeout_ms": 1500 * TIMEOUT_FACTOR, "webhooks.first_retry_ms": 0}
-    ignored_proxy = {"http_proxy": "http://127.0.0.1:1"}
+    ignored_proxy = {"http_proxy": "http://127.0.0.1:1", "no_proxy": ""}
     with Node(options, environment=internet.environment | ignored_proxy) as running:
         yield running
 
