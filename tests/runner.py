@@ -354,14 +354,14 @@ def test_environment(folder, sanitizer, output):
     }
 
 
-running_jobs = set()  # their processes
+job_processes = set()
 stopping = threading.Event()
 
 
 def stop_jobs_and_exit(number, _):
     """Each job has its own session, so a signal from the terminal does not reach it."""
     stopping.set()
-    for process in list(running_jobs):
+    for process in list(job_processes):
         process.kill()  # `run` then ends the rest of its group
     sys.exit(128 + number)
 
@@ -378,7 +378,7 @@ def run(job, environment):
     with open(job.results.with_suffix(".log"), "w+", errors="replace") as printed:
         process = subprocess.Popen(command, cwd=ROOT, env=environment, stdout=printed,
                                    stderr=subprocess.STDOUT, start_new_session=True)
-        running_jobs.add(process)
+        job_processes.add(process)
         if stopping.is_set():
             process.kill()
         try:
@@ -387,7 +387,7 @@ def run(job, environment):
             status = "timeout"
         finally:
             end_group(process)
-            running_jobs.remove(process)
+            job_processes.remove(process)
         printed.seek(0)
         text = printed.read()
     results = job.results.read_text(errors="replace") if job.results.exists() else ""

@@ -222,8 +222,8 @@ def test_a_signal_ends_the_running_jobs(tmp_path):
     os.mkfifo(pipe)
     script = f"""
 import pathlib, runner
-job = runner.Job("endless", ["sh", "-c", "exec sleep 600 >{pipe}"], pathlib.Path("{pipe}.xml"),
-                 runner.parse_catch)
+job = runner.Job("endless", ["sh", "-c", "exec tail -f /dev/null >{pipe}"],
+                 pathlib.Path("{pipe}.xml"), runner.parse_catch)
 runner.run_all([job], runner.test_environment("build", "", "."), runner.Outcome())"""
     process = subprocess.Popen([sys.executable, "-c", script], cwd=runner.ROOT / "tests")
     with open(pipe) as output:
