@@ -8,6 +8,7 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 option(RESALEHUB_DEBUG "Compile for the debugger: no optimisation, and local variables" OFF)
 option(RESALEHUB_RELEASE "Compile for a package: all optimisations, also across files" OFF)
+set(RESALEHUB_PROFILE "" CACHE STRING "Profile of a release build: record, use, or empty for none")
 set(RESALEHUB_SANITIZE "" CACHE STRING "Sanitizer: address, thread, or empty for none")
 
 find_package(Threads REQUIRED)
@@ -53,6 +54,20 @@ elseif(RESALEHUB_RELEASE)
   set(CMAKE_INTERPROCEDURAL_OPTIMIZATION ON)
   # g++ 12 names the members of a coroutine's frame differently in each unit, and then warns of it.
   target_link_options(resalehub_flags INTERFACE $<$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>:-Wno-odr>)
+  if(RESALEHUB_PROFILE STREQUAL "record")
+    set(profile -fprofile-generate -fprofile-update=atomic)
+  elseif(RESALEHUB_PROFILE STREQUAL "use")
+    # A function that the training did not run is optimised as usual.
+    set(profile -fprofile-use -fprofile-partial-training -fprofile-correction
+      -Wno-missing-profile -Wno-coverage-mismatch)
+    # All code that ran counts as hot. By default, the loops of encoders and search would outweigh
+    # the rules of a purchase, which would then be optimised for size.
+    target_link_options(resalehub_flags INTERFACE --param=hot-bb-count-ws-permille=1000)
+    # Inlining by the profile makes g++ warn of paths in std::string that cannot be taken.
+    target_link_options(resalehub_flags INTERFACE -Wno-stringop-overflow -Wno-stringop-overread)
+  endif()
+  list(APPEND optimisation ${profile})
+  target_link_options(resalehub_flags INTERFACE ${profile})
 elseif(RESALEHUB_SANITIZE)
   set(optimisation -O$<IF:${is_test},0,1> -g1)
 endif()

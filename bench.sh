@@ -8,7 +8,7 @@
 #   ./bench.sh NAME... --against PATH
 #                         compare with another resalehub program, such as an earlier build
 #   ./bench.sh --release ...
-#                         measure the program of the package, which has link-time optimisation
+#                         measure the program of the package, which takes longer to build
 #   ./bench.sh --plot     draw the results in bench/results/ as SVG files in docs/images/
 #   ./bench.sh --help     further options
 set -euo pipefail

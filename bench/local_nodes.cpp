@@ -107,7 +107,8 @@ local_nodes::local_nodes(const settings& all, const std::filesystem::path& place
 
 local_nodes::~local_nodes() {
   for (const auto& one : nodes_)
-    if (!has_ended(one.id)) ::kill(one.id, SIGKILL);
+    for (const int signal : {SIGTERM, SIGINT})
+      if (!has_ended(one.id)) ::kill(one.id, signal);
 }
 
 std::vector<std::string> local_nodes::up_command(std::vector<std::string> arguments) const {

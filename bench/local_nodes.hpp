@@ -24,7 +24,7 @@ class local_nodes {
   local_nodes(const settings& all, const std::filesystem::path& place, std::size_t count);
   local_nodes(const local_nodes&) = delete;
   local_nodes& operator=(const local_nodes&) = delete;
-  /// Kills the nodes, because nobody needs their data any more.
+  /// Stops the nodes without a handover. A killed node would not write the compiler's profile.
   ~local_nodes();
 
   const std::vector<local_process>& nodes() const { return nodes_; }

@@ -4,6 +4,8 @@
 set -euo pipefail
 root=${0%/cmake/*}
 source=${*: -1}
+# ccache does not find a unit's profile, and the profile is valid only for unchanged paths.
+[[ " $* " != *" -fprofile-"* ]] || exec "$@"
 if [[ $source = */Unity/unity_*.cxx && " $* " = *" -I$root "* ]]; then
   text=$(<"$source")
   copy=${source%.cxx}.relative.cxx

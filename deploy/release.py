@@ -6,6 +6,7 @@ changelog and their checksums."""
 import argparse
 import hashlib
 import json
+import os
 import pathlib
 import platform
 import shutil
@@ -16,6 +17,7 @@ import urllib.parse
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 SUITES = {"bookworm", "trixie"}
+PROFILE = "RESALEHUB_PROFILE=" + os.environ.get("RESALEHUB_PROFILE", "on")
 
 
 def run(*command):
@@ -62,7 +64,7 @@ def write_package_of_suite(suite: str, folder: pathlib.Path) -> None:
     """Builds the program in that Debian, because it needs the libraries of that release."""
     root = ROOT / "build/suites" / suite
     # The first command also installs Python.
-    run("deploy/debian/in_suite.sh", suite, root, "sh", "-c",
+    run("deploy/debian/in_suite.sh", suite, root, "env", PROFILE, "sh", "-c",
         "./run --release --build && rm -rf /package && deploy/release.py --package-only /package")
     shutil.copytree(root / "package", folder, dirs_exist_ok=True)
 
@@ -105,7 +107,8 @@ def main():
         "monitoring", "github-actions.yaml")
     if given.image:
         image = f"resalehub:{version}"
-        run("docker", "build", "--file", "deploy/container/Dockerfile", "--tag", image, ".")
+        run("docker", "build", "--file", "deploy/container/Dockerfile", "--build-arg", PROFILE,
+            "--tag", image, ".")
         run("docker", "save", "--output", folder / "image.tar", image)
     (folder / "CHANGELOG.md").write_bytes((ROOT / "CHANGELOG.md").read_bytes())
     sums = "".join(f"{hashlib.sha256(file.read_bytes()).hexdigest()}  {file.name}\n"

@@ -231,13 +231,14 @@ compile() {
 
 # set_up FOLDER TARGET: builds a target of CMake. The folder selects the kind of build:
 #   build                        optimised as far as that keeps the build short
-#   build-release                for a package: all optimisations, also across files
+#   build-release                for a package: all optimisations, across files and with a profile
 #   build-debug                  for the debugger: not optimised, with local variables
 #   build-address, build-thread  with a sanitizer
 set_up() {
   mkdir -p build
   install_packages
   configure "$1"
+  [ "$1" != build-release ] || deploy/choose_profile.sh
   compile "$1" "$2"
 }
 

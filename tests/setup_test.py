@@ -3,6 +3,7 @@ are replaced by scripts that record their arguments."""
 
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 
@@ -20,7 +21,7 @@ def run_on(tmp_path):
     for folder in "deploy", "bin":
         (tmp_path / folder).mkdir()
     for name in "run", "test", "deploy/setup.sh", "deploy/build_progress.py", \
-                "deploy/build_times.txt":
+                "deploy/build_times.txt", "deploy/choose_profile.sh":
         shutil.copy(ROOT / name, tmp_path / name)
     calls = tmp_path / "calls"
     calls.touch()
@@ -86,3 +87,40 @@ def test_warnings_are_errors_only_in_ci(run_on, variables):
     _, words = run_on(DEBIAN_13, "./run --build", **variables)
     assert "Ninja" in words
     assert ("-DCMAKE_COMPILE_WARNING_AS_ERROR=ON" in words) == bool(variables)
+
+
+@pytest.fixture
+def build_release(run_on, tmp_path):
+    """A function that builds a release whose benchmarks end with a status. It returns the status of
+    the build and its steps."""
+    bench = tmp_path / "build-release/bench/resalehub_bench"
+    bench.parent.mkdir(parents=True)
+    bench.write_text("#!/bin/sh\necho PROFILE=train >>calls\nexit $STATUS\n")
+    bench.chmod(0o755)
+
+    def build(status=0, **variables):
+        (tmp_path / "calls").write_text("")
+        ended, _ = run_on(DEBIAN_12, "./run --release --build", STATUS=str(status), **variables)
+        return ended.returncode, re.findall("PROFILE=(.*)", (tmp_path / "calls").read_text())
+
+    return build
+
+
+def test_a_release_records_one_profile_for_each_state_of_the_sources(build_release, tmp_path):
+    assert build_release() == (0, ["record", "train", "use"])
+    (tmp_path / "README.md").write_text("changed")
+    assert build_release() == (0, ["use"])
+    (tmp_path / "order.cpp").write_text("changed")
+    (tmp_path / "build-release/old.gcda").touch()
+    assert build_release() == (0, ["record", "train", "use"])
+    assert not (tmp_path / "build-release/old.gcda").exists()
+
+
+def test_a_failed_training_stops_the_release_but_a_missed_floor_does_not(build_release):
+    assert build_release(status=2) == (2, ["record", "train"])
+    assert build_release(status=1) == (0, ["record", "train", "use"])
+
+
+def test_a_release_can_be_built_without_a_profile(build_release):
+    assert build_release(RESALEHUB_PROFILE="off") == (0, [""])
+    assert build_release(RESALEHUB_PROFILE="no") == (2, [])

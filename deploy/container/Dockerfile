@@ -7,6 +7,7 @@ WORKDIR /source
 COPY deploy/setup.sh deploy/
 RUN mkdir build && bash -ec 'source deploy/setup.sh; install_packages; install_missing dpkg-dev'
 COPY . .
+ARG RESALEHUB_PROFILE=on
 RUN ./run --release --build
 RUN deploy/debian/package.sh build-release/resalehub /package
 

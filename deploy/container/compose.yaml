@@ -34,7 +34,10 @@ services:
   # Creates the certificates and the cluster at the first start.
   init:
     <<: *container
-    build: { context: ../.., dockerfile: deploy/container/Dockerfile }
+    build:
+      context: ../..
+      dockerfile: deploy/container/Dockerfile
+      args: { RESALEHUB_PROFILE: "off" }  # halves the time of the build
     working_dir: /var/lib/resalehub
     entrypoint:
       - sh

@@ -1,0 +1,51 @@
+#!/usr/bin/env bash
+# Prepares build-release/ for profile-guided optimisation. Unless the folder has a profile of the
+# present C++ sources, this builds a program that counts its branches, and runs benchmarks with it.
+# RESALEHUB_PROFILE=off builds without a profile. Called by set_up in setup.sh.
+set -euo pipefail
+source deploy/setup.sh
+
+folder=build-release
+stamp=$folder/profile.stamp
+log=$folder/training.log
+training=(reads pages checkout channel search.queries cluster.mixed cluster.latency)
+
+set_mode() {
+  grep -qsx "RESALEHUB_PROFILE:STRING=$1" $folder/CMakeCache.txt ||
+    cmake -B $folder -DRESALEHUB_PROFILE="$1" >/dev/null
+}
+
+hash_sources() {
+  find . \( -path './build*' -o -path './data*' -o -path ./tests -o -path ./web \) -prune -o \
+    \( -name '*.[ch]pp' -o -name CMakeLists.txt \) -print0 |
+    LC_ALL=C sort -z | xargs -0 cat | sha256sum
+}
+
+record_profile() {
+  print_step "building a program that records a profile; RESALEHUB_PROFILE=off skips this"
+  rm -f $stamp
+  install_missing libpq-dev
+  set_mode record
+  compile $folder benchmarks
+  find $folder -name '*.gcda' -delete
+  print_step "recording the profile"
+  ulimit -n "$(ulimit -Hn)"
+  # Status 1 says that a floor is missed, as it will be with the counters.
+  $folder/bench/resalehub_bench --programs $folder --directory $folder/training \
+    --results $folder/training --seconds 3 --rounds 1 "${training[@]}" >$log 2>&1 || [ $? = 1 ] ||
+    { tail -n 5 $log >&2; fail "Recording failed; see $log, or set RESALEHUB_PROFILE=off."; }
+}
+
+# Another script must not change the mode while this one records.
+exec 7>$folder/profile.lock
+flock --nonblock 7 || { print_step "waiting for another build in $folder"; flock 7; }
+
+case ${RESALEHUB_PROFILE:-on} in
+  off) set_mode "" ;;
+  on)
+    sources=$(hash_sources)
+    grep -qsxF "$sources" $stamp || record_profile
+    echo "$sources" >$stamp
+    set_mode use ;;
+  *) fail "RESALEHUB_PROFILE must be on or off, not $RESALEHUB_PROFILE." ;;
+esac
