@@ -238,8 +238,7 @@ set_up() {
   mkdir -p build
   install_packages
   configure "$1"
-  [ "$1" != build-release ] || deploy/choose_profile.sh
-  compile "$1" "$2"
+  if [ "$1" = build-release ]; then deploy/compile_release.sh "$2"; else compile "$1" "$2"; fi
 }
 
 # Builds the commit of tests/previous_version in build/previous/COMMIT/, with its own scripts.

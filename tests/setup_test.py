@@ -21,7 +21,7 @@ def run_on(tmp_path):
     for folder in "deploy", "bin":
         (tmp_path / folder).mkdir()
     for name in "run", "test", "deploy/setup.sh", "deploy/build_progress.py", \
-                "deploy/build_times.txt", "deploy/choose_profile.sh":
+                "deploy/build_times.txt", "deploy/compile_release.sh":
         shutil.copy(ROOT / name, tmp_path / name)
     calls = tmp_path / "calls"
     calls.touch()
@@ -95,12 +95,16 @@ def build_release(run_on, tmp_path):
     the build and its steps."""
     bench = tmp_path / "build-release/bench/resalehub_bench"
     bench.parent.mkdir(parents=True)
-    bench.write_text("#!/bin/sh\necho PROFILE=train >>calls\nexit $STATUS\n")
+    bench.write_text("#!/bin/sh\necho PROFILE=train >>calls\n"
+                     "touch build-release/${COUNTS:-new.gcda}\nexit $STATUS\n")
     bench.chmod(0o755)
+    (tmp_path / "CMakeLists.txt").touch()
+    for folder in "cmake base config storage actors search cluster gateway app".split():
+        (tmp_path / folder).mkdir()
 
     def build(status=0, **variables):
         (tmp_path / "calls").write_text("")
-        ended, _ = run_on(DEBIAN_12, "./run --release --build", STATUS=str(status), **variables)
+        ended, _ = run_on(DEBIAN_12, "./run --build --release", STATUS=str(status), **variables)
         return ended.returncode, re.findall("PROFILE=(.*)", (tmp_path / "calls").read_text())
 
     return build
@@ -110,13 +114,14 @@ def test_a_release_records_one_profile_for_each_state_of_the_sources(build_relea
     assert build_release() == (0, ["record", "train", "use"])
     (tmp_path / "README.md").write_text("changed")
     assert build_release() == (0, ["use"])
-    (tmp_path / "order.cpp").write_text("changed")
+    (tmp_path / "actors/order.cpp").write_text("changed")
     (tmp_path / "build-release/old.gcda").touch()
     assert build_release() == (0, ["record", "train", "use"])
     assert not (tmp_path / "build-release/old.gcda").exists()
 
 
 def test_a_failed_training_stops_the_release_but_a_missed_floor_does_not(build_release):
+    assert build_release(COUNTS="none") == (2, ["record", "train"])
     assert build_release(status=2) == (2, ["record", "train"])
     assert build_release(status=1) == (0, ["record", "train", "use"])
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Prepares build-release/ for profile-guided optimisation. Unless the folder has a profile of the
-# present C++ sources, this builds a program that counts its branches, and runs benchmarks with it.
+# compile_release.sh TARGET: compiles in build-release/ with a profile. Unless the folder has one of
+# the present C++ sources, this first builds a program that counts its branches, and runs benchmarks.
 # RESALEHUB_PROFILE=off builds without a profile. Called by set_up in setup.sh.
 set -euo pipefail
 source deploy/setup.sh
@@ -15,11 +15,16 @@ set_mode() {
     cmake -B $folder -DRESALEHUB_PROFILE="$1" >/dev/null
 }
 
+# A profile fits only the same compiler, paths and sources.
 hash_sources() {
-  find . \( -path './build*' -o -path './data*' -o -path ./tests -o -path ./web \) -prune -o \
-    \( -name '*.[ch]pp' -o -name CMakeLists.txt \) -print0 |
-    LC_ALL=C sort -z | xargs -0 cat | sha256sum
+  { pwd
+    c++ --version
+    find CMakeLists.txt cmake base config storage actors search cluster gateway app -type f \
+      \( -name '*.[ch]pp' -o -name '*.cmake' -o -name CMakeLists.txt \) -exec sha256sum {} +
+  } | LC_ALL=C sort | sha256sum
 }
+
+has_counts() { [ -n "$(find $folder -name '*.gcda' -print -quit)" ]; }
 
 record_profile() {
   print_step "building a program that records a profile; RESALEHUB_PROFILE=off skips this"
@@ -34,9 +39,10 @@ record_profile() {
   $folder/bench/resalehub_bench --programs $folder --directory $folder/training \
     --results $folder/training --seconds 3 --rounds 1 "${training[@]}" >$log 2>&1 || [ $? = 1 ] ||
     { tail -n 5 $log >&2; fail "Recording failed; see $log, or set RESALEHUB_PROFILE=off."; }
+  has_counts || fail "The benchmarks recorded no profile; see $log."
 }
 
-# Another script must not change the mode while this one records.
+# Another script must not change the mode until this one has ended.
 exec 7>$folder/profile.lock
 flock --nonblock 7 || { print_step "waiting for another build in $folder"; flock 7; }
 
@@ -44,8 +50,9 @@ case ${RESALEHUB_PROFILE:-on} in
   off) set_mode "" ;;
   on)
     sources=$(hash_sources)
-    grep -qsxF "$sources" $stamp || record_profile
+    { has_counts && grep -qsxF "$sources" $stamp; } || record_profile
     echo "$sources" >$stamp
     set_mode use ;;
   *) fail "RESALEHUB_PROFILE must be on or off, not $RESALEHUB_PROFILE." ;;
 esac
+compile $folder "$1"
