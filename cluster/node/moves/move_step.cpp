@@ -18,7 +18,9 @@ class moving_writes final : public write_visitor {
       rows.put(column_family, key_in_partition(key, move_.target), value);
   }
   void erase(family column_family, std::string_view key) override {
-    check(column_family != family::requests, "idempotency records are erased in ranges");
+    // Idempotency records are erased singly only in slots that the partition does not own. A
+    // deposed leader may still be doing that when it learns of a later move.
+    if (column_family == family::requests) return;
     if (is_moving(column_family, key, {}))
       rows.erase(column_family, key_in_partition(key, move_.target));
   }
