@@ -191,9 +191,12 @@ bool peer_router_actor::send(node_number to, const node_message& message) {
 // -- leaders and nodes ----------------------------------------------------------------------------
 
 void peer_router_actor::learn_leader(const leader_hint& hint) {
-  if (!leaders_.update_from_hint(hint)) return;
-  pushes_.note_loss();  // the old leader may have failed before it sent all its pushes
-  if (hint.partition == 0) caf::anon_send(node_.controller, hint);
+  if (hint.partition >= leaders_.partition_count()) return;
+  const bool is_newly_elected = hint.node != 0 && hint.term > leaders_.hint(hint.partition).term;
+  const bool has_changed = leaders_.update_from_hint(hint);
+  // The old leader may have stopped before it sent all its pushes, even if it now leads again.
+  if (has_changed || is_newly_elected) pushes_.note_loss();
+  if (has_changed && hint.partition == 0) caf::anon_send(node_.controller, hint);
 }
 
 void peer_router_actor::send_to_all(const node_message& message) {
