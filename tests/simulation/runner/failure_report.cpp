@@ -104,6 +104,7 @@ std::string report_of(const failure& one) {
   std::string out = "FAILED seed " + seed + ": " + one.broken.invariant + "\n";
   out += one.broken.sentence + "\n\n";
   out += "to repeat it: ./test sim --seed " + seed + " --trace\n";
+  out += "(add this run's --workloads, --splits or --resizing)\n";
   out += std::to_string(one.smallest.faults.size()) + " of " +
          std::to_string(one.drawn.faults.size()) + " faults are enough to make it fail";
   if (one.shrink_runs == 0) out += " (not shrunk)";
