@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# compile_release.sh TARGET: compiles in build-release/ with a profile. Unless the folder has one of
-# the present C++ sources, this first builds a program that counts its branches, and runs benchmarks.
+# compile_release.sh TARGET: compiles in build-release/ with a profile. If no profile fits the
+# present C++ sources, this first builds a program that counts its branches, and runs benchmarks.
 # RESALEHUB_PROFILE=off builds without a profile. Called by set_up in setup.sh.
 set -euo pipefail
 source deploy/setup.sh
@@ -35,7 +35,7 @@ record_profile() {
   find $folder -name '*.gcda' -delete
   print_step "recording the profile"
   ulimit -n "$(ulimit -Hn)"
-  # Status 1 says that a floor is missed, as it will be with the counters.
+  # Status 1 only means a missed floor, and recording makes the program slow.
   $folder/bench/resalehub_bench --programs $folder --directory $folder/training \
     --results $folder/training --seconds 3 --rounds 1 "${training[@]}" >$log 2>&1 || [ $? = 1 ] ||
     { tail -n 5 $log >&2; fail "Recording failed; see $log, or set RESALEHUB_PROFILE=off."; }

@@ -37,7 +37,7 @@ services:
     build:
       context: ../..
       dockerfile: deploy/container/Dockerfile
-      args: { RESALEHUB_PROFILE: "off" }  # halves the time of the build
+      args: { RESALEHUB_PROFILE: "off" }  # compiles once instead of twice
     working_dir: /var/lib/resalehub
     entrypoint:
       - sh
