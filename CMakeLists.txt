@@ -8,7 +8,7 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 option(RESALEHUB_DEBUG "Compile for the debugger: no optimisation, and local variables" OFF)
 option(RESALEHUB_RELEASE "Compile for a package: all optimisations, also across files" OFF)
-set(RESALEHUB_PROFILE "" CACHE STRING "Profile of a release build: record, use, or empty for none")
+set(RESALEHUB_PGO "" CACHE STRING "Profile of a release build: record, use, or empty for none")
 set(RESALEHUB_SANITIZE "" CACHE STRING "Sanitizer: address, thread, or empty for none")
 
 find_package(Threads REQUIRED)
@@ -54,9 +54,9 @@ elseif(RESALEHUB_RELEASE)
   set(CMAKE_INTERPROCEDURAL_OPTIMIZATION ON)
   # g++ 12 names the members of a coroutine's frame differently in each unit, and then warns of it.
   target_link_options(resalehub_flags INTERFACE $<$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>:-Wno-odr>)
-  if(RESALEHUB_PROFILE STREQUAL "record")
+  if(RESALEHUB_PGO STREQUAL "record")
     set(profile -fprofile-generate -fprofile-update=atomic)
-  elseif(RESALEHUB_PROFILE STREQUAL "use")
+  elseif(RESALEHUB_PGO STREQUAL "use")
     # A function that the training did not run is optimised as usual.
     set(profile -fprofile-use -fprofile-partial-training -fprofile-correction
       -Wno-missing-profile -Wno-coverage-mismatch)

@@ -11,8 +11,8 @@ log=$folder/training.log
 training=(reads pages checkout channel search.queries cluster.mixed cluster.latency)
 
 set_mode() {
-  grep -qsx "RESALEHUB_PROFILE:STRING=$1" $folder/CMakeCache.txt ||
-    cmake -B $folder -DRESALEHUB_PROFILE="$1" >/dev/null
+  grep -qsx "RESALEHUB_PGO:STRING=$1" $folder/CMakeCache.txt ||
+    cmake -B $folder -DRESALEHUB_PGO="$1" >/dev/null
 }
 
 # A profile fits only the same compiler, paths and sources.

@@ -95,7 +95,7 @@ def build_release(run_on, tmp_path):
     the build and its steps."""
     bench = tmp_path / "build-release/bench/resalehub_bench"
     bench.parent.mkdir(parents=True)
-    bench.write_text("#!/bin/sh\necho PROFILE=train >>calls\n"
+    bench.write_text("#!/bin/sh\necho PGO=train >>calls\n"
                      "touch build-release/${COUNTS:-new.gcda}\nexit $STATUS\n")
     bench.chmod(0o755)
     (tmp_path / "CMakeLists.txt").touch()
@@ -105,7 +105,7 @@ def build_release(run_on, tmp_path):
     def build(status=0, **variables):
         (tmp_path / "calls").write_text("")
         ended, _ = run_on(DEBIAN_12, "./run --build --release", STATUS=str(status), **variables)
-        return ended.returncode, re.findall("PROFILE=(.*)", (tmp_path / "calls").read_text())
+        return ended.returncode, re.findall("PGO=(.*)", (tmp_path / "calls").read_text())
 
     return build
 
