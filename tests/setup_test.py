@@ -89,6 +89,11 @@ def test_warnings_are_errors_only_in_ci(run_on, variables):
     assert ("-DCMAKE_COMPILE_WARNING_AS_ERROR=ON" in words) == bool(variables)
 
 
+def test_a_release_installs_make_to_link_on_all_cores(run_on):
+    ended, words = run_on(DEBIAN_12, "./run --build --release", RESALEHUB_PROFILE="off")
+    assert ended.returncode == 0 and "make" in words
+
+
 @pytest.fixture
 def build_release(run_on, tmp_path):
     """A function that builds a release whose benchmarks end with a status. It returns the status of
