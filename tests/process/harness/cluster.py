@@ -17,7 +17,7 @@ import tempfile
 
 from harness import books
 from harness.client import admin_addresses
-from harness.node import TEST_OPTIONS, Node, binary, clean_environment
+from harness.node import CLUSTER_PORTS, TEST_OPTIONS, Node, binary, clean_environment
 from harness.connections import HttpConnection
 from harness.story import Market
 from harness.waiting import TIMEOUT_FACTOR, wait_until
@@ -31,8 +31,8 @@ def reserve_ports():
     higher, the ports for links between nodes 1000 lower. They stay reserved until this process
     ends, also while no node uses them."""
     while True:
-        base = random.SystemRandom().randrange(13_000, 14_000 - NODES_MAX + 1, NODES_MAX)
-        base += random.SystemRandom().randrange(0, 18_000, 3_000)
+        base = random.SystemRandom().randrange(1_000, 2_000 - NODES_MAX + 1, NODES_MAX)
+        base += random.SystemRandom().choice(CLUSTER_PORTS[::3_000])
         lock, probes = socket.socket(socket.AF_UNIX), []
         try:
             lock.bind(f"\0resalehub-test-ports-{base}")

@@ -38,6 +38,10 @@ TEST_OPTIONS = {
 # A node with a made-up key must not reach the real service. Flags and a file replace these.
 NO_SERVICES = {f"RESALEHUB_{name}_URL": "http://127.0.0.1:9"
                for name in ("STRIPE", "SENDCLOUD", "SENDCLOUD_POINTS")}
+# Browsers refuse some ports up to 10,080, and outgoing connections use those from 32,768.
+# The two ranges are apart, because a claim in one does not hold in the other.
+CLUSTER_PORTS = range(11_000, 23_000)
+SINGLE_PORTS = range(23_000, 32_000)
 PORT_CLAIMS_MAX = 64
 port_claims: list[int] = []
 
@@ -47,10 +51,10 @@ def binary():
 
 
 def free_port():
-    """Returns a free port below the range that the system uses for outgoing connections. The
-    node binds it only later, so an abstract socket claims it against other tests meanwhile."""
+    """Returns a free port. The node binds it only later, so an abstract socket claims it against
+    other tests meanwhile."""
     while True:
-        port = random.SystemRandom().randrange(10_000, 32_000)
+        port = random.SystemRandom().choice(SINGLE_PORTS)
         with socket.socket() as probe, socket.socket(socket.AF_UNIX) as claim:
             probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             try:

@@ -8,8 +8,8 @@ import subprocess
 import sys
 
 import pytest
-from harness.cluster import Cluster
-from harness.node import ROOT, run_program
+from harness.cluster import NODES_MAX, Cluster, reserve_ports
+from harness.node import CLUSTER_PORTS, ROOT, SINGLE_PORTS, free_port, run_program
 
 RATE_LIMITS = {"limits.signup_per_min", "limits.login_per_min", "otp.client_per_h",
                "limits.messages_per_min", "limits.imports_per_h", "limits.rooms_per_h",
@@ -46,6 +46,14 @@ def test_the_nodes_of_a_cluster_have_the_default_options():
         for member in cluster.members:
             found = options_set_for(member.pid)
             assert RATE_LIMITS <= found <= ALLOWED | SET_BY_UP, found - ALLOWED - SET_BY_UP
+
+
+def test_a_port_is_not_refused_by_browsers_or_given_to_both_a_node_and_a_cluster():
+    assert 10_080 < CLUSTER_PORTS.start < CLUSTER_PORTS.stop <= SINGLE_PORTS.start
+    for _ in range(20):
+        base = reserve_ports()
+        assert base - 1000 in CLUSTER_PORTS and base + 1000 + NODES_MAX - 1 in CLUSTER_PORTS
+        assert free_port() in SINGLE_PORTS
 
 
 def output_after_conftest(folder, script, shell_start):
