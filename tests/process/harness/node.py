@@ -39,7 +39,7 @@ TEST_OPTIONS = {
 NO_SERVICES = {f"RESALEHUB_{name}_URL": "http://127.0.0.1:9"
                for name in ("STRIPE", "SENDCLOUD", "SENDCLOUD_POINTS")}
 # Browsers refuse some ports up to 10,080, and outgoing connections use those from 32,768.
-# The two ranges are apart, because a claim in one does not hold in the other.
+# The ranges must not overlap, because reserve_ports() and free_port() use different locks.
 CLUSTER_PORTS = range(11_000, 23_000)
 SINGLE_PORTS = range(23_000, 32_000)
 PORT_CLAIMS_MAX = 64
