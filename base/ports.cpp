@@ -12,4 +12,10 @@ request_id entropy_port::random_request_id() {
   return id;
 }
 
+ulid entropy_port::random_ulid(instant at) {
+  const auto low = next();
+  const auto high = next();
+  return make_ulid(at, high, low);
+}
+
 }  // namespace resalehub

@@ -27,6 +27,7 @@ class entropy_port {
   /// Fills the buffer with random bytes that are fit for secret keys.
   virtual void fill_with_random_bytes(void* bytes, std::size_t count) = 0;
   request_id random_request_id();
+  ulid random_ulid(instant at);
 };
 
 }  // namespace resalehub

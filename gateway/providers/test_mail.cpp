@@ -67,7 +67,7 @@ smtp_server test_server_of(const options& set) {
 result<done> send_test_mail(const options& set, const std::string& to, const clock_port& clock,
                             entropy_port& entropy) {
   const std::string text = "Your marketplace has sent this mail to check its mail server.";
-  const rendered_message mail{.id = {0, make_ulid(clock.now(), entropy.next(), entropy.next())},
+  const rendered_message mail{.id = {0, entropy.random_ulid(clock.now())},
                               .type = {},
                               .sender_name = "Resale Hub",
                               .to = to,

@@ -149,7 +149,7 @@ handler_result start_as_guest(request_context& context) {
   const auto& shared = context.services();
   auto& random = shared.ports.entropy;
   const user_id guest{context.home_slot(random.next() % slots_max),
-                      make_ulid(shared.now(), random.next(), random.next())};
+                      random.random_ulid(shared.now())};
   const guest_view view{.access_token = issue_guest_token(shared.keys.guest, guest,
                                                           shared.now() + cart::guest_lifetime),
                         .token_type = "Bearer",

@@ -148,8 +148,7 @@ std::string make_signup_invitation(const request_context& context, instant expir
   const auto& shared = context.services();
   auto& random = shared.ports.entropy;
   const signup_invitation invitation{
-      .account = {context.home_slot(random.next() % slots_max),
-                  make_ulid(shared.now(), random.next(), random.next())},
+      .account = {context.home_slot(random.next() % slots_max), random.random_ulid(shared.now())},
       .expires_at = expires_at};
   return sign_value(shared.keys, invitation);
 }

@@ -45,10 +45,10 @@ constexpr std::uint64_t replay_events_max = 500;
 /// Returns a random connection name: "live_" and 32 hexadecimal digits. The digits are also the
 /// trace id of the connection's requests.
 std::string make_connection_name(entropy_port& entropy) {
+  const unsigned long long low = entropy.next();
+  const unsigned long long high = entropy.next();
   std::array<char, 33> digits{};
-  std::snprintf(digits.data(), digits.size(), "%016llx%016llx",
-                static_cast<unsigned long long>(entropy.next()),
-                static_cast<unsigned long long>(entropy.next()));
+  std::snprintf(digits.data(), digits.size(), "%016llx%016llx", high, low);
   return std::string{name_prefix} + digits.data();
 }
 
