@@ -76,7 +76,8 @@ TEST_CASE("the compact form gives back the exact bytes, whatever they are") {
                                  from_hex("a280c1"), from_hex("dd00000001")};
   for (int i = 0; i < 300; ++i) {
     items.push_back(packed(static_cast<std::int64_t>(random()) >> (random() % 64)));
-    items.push_back(packed(std::string(random() % 100, static_cast<char>(random()))));
+    const auto filler = static_cast<char>(random());
+    items.push_back(packed(std::string(random() % 100, filler)));
     if (i % 4 == 0) items.push_back(packed("\x81" + items[items.size() - 1 - random() % 3]));
   }
   for (int depth = 0; depth < 8; ++depth) items.push_back(packed("\x81" + items.back()));

@@ -300,7 +300,8 @@ struct changing_market : listings_with_fields {
     auto made = samples.next_document(number);
     made.description.clear();  // saves the scan most of its time
     auto values = fields.next_values();
-    values["note"] = market::field_value_json(next_word() + (fields.below(2) ? "" : " Brooks"));
+    const char* suffix = fields.below(2) ? "" : " Brooks";
+    values["note"] = market::field_value_json(next_word() + suffix);
     values["weight"] = {market::field_number_text({samples.below(3000)})};
     if (fields.below(20) == 0) std::swap(values["size"], values["frame-height"]);
     if (fields.below(20) == 0) std::swap(values["brand"], values["note"]);

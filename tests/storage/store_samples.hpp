@@ -82,8 +82,9 @@ inline write_list random_writes(std::mt19937_64& draw, keys::partition_number pa
     const auto key = [&] { return keys::partition_prefix(partition) + char('a' + draw() % 20); };
     const auto dice = draw() % 10;
     if (dice < 7) {
-      list.put(column_family, key(),
-               std::string(draw() % 10 == 0 ? 3000 : 30, char('A' + draw() % 26)));
+      const auto letter = char('A' + draw() % 26);
+      const std::size_t size = draw() % 10 == 0 ? 3000 : 30;
+      list.put(column_family, key(), std::string(size, letter));
     } else if (dice < 9) {
       list.erase(column_family, key());
     } else {

@@ -61,7 +61,9 @@ class search_samples {
     if (below(4) > 0) only.q = next_query(like.title);
     if (only.q && made.words == approximate) only.q->value += 'a';
     if (only.q && made.words == partial) {
-      only.q->value += ' ' + next_text(below(4), 1 + below(2));
+      const auto words = 1 + below(2);
+      const auto language = below(4);
+      only.q->value += ' ' + next_text(language, words);
       for (auto left = search::split_query(only.q->value).size(); left > 0; --left)
         made.word_weights.push_back(static_cast<std::uint8_t>(below(60)));
     }

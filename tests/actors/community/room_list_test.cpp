@@ -92,8 +92,10 @@ TEST_CASE("the list is bounded: the room with the oldest message leaves it") {
 TEST_CASE("any sequence of reports keeps a list sorted, each room once") {
   const auto draw = [](std::mt19937_64& random, const state&) -> std::pair<entity_id, command> {
     const auto room = nth<room_id>(static_cast<std::uint8_t>(1 + random() % 9));
-    return {room, report_of(of(room, static_cast<int>(random() % 100), random() % 4,
-                               1 + random() % 1'000))};
+    const auto version = 1 + random() % 1'000;
+    const auto unread = random() % 4;
+    const auto minute = static_cast<int>(random() % 100);
+    return {room, report_of(of(room, minute, unread, version))};
   };
   CHECK(walk(empty(), 1, draw, [](const state& s) {
           std::set<room_id> seen;

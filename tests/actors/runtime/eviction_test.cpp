@@ -210,9 +210,11 @@ class random_marketplace {
       case 0: return send<listing::command>(any(listings_), who, listing::pause{});
       case 1: return send<listing::command>(any(listings_), who, listing::resume{});
       case 2: return send<listing::command>(any(listings_), who, listing::publish{});
-      case 3:
+      case 3: {
+        const auto quantity = draw(5);
         return send<listing::command>(any(listings_), who,
-                                      listing::adjust_stock{{draw(5), {}, {}}});
+                                      listing::adjust_stock{{quantity, {}, {}}});
+      }
       case 4: listings_.push_back(market_.publish(who, "thing", 1 + draw(3))); return;
       case 5: return send<listing::command>(any(listings_), who, listing::close{});
       case 6: return buy(who);
@@ -412,8 +414,10 @@ class random_marketplace {
                               tax_record::note_rating{1, {true, 5, {{2026, true, {}}}}});
   }
   void fill_cart(const user_id& who) {
-    if (const auto facts = market_.quote(any(listings_)))
-      send<cart::command>(any(carts_), who, cart::add_item{*facts, 1 + draw(2)});
+    const auto facts = market_.quote(any(listings_));
+    if (!facts) return;
+    const auto quantity = 1 + draw(2);
+    send<cart::command>(any(carts_), who, cart::add_item{*facts, quantity});
   }
   void bargain(const user_id& seller) {
     const auto buyer = users_[seller == users_[0] ? 1 : 0];

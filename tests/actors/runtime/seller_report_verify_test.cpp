@@ -8,7 +8,8 @@ namespace resalehub {
 TEST_CASE("verify finds a report that differs from the ledger", "[seller_report]") {
   testing::marketplace_fixture shop;
   const auto seller = shop.sign_up_seller("ann");
-  const auto sale = shop.buy(shop.sign_up("bob"), shop.publish(seller, "Bicycle", 1));
+  const auto bicycle = shop.publish(seller, "Bicycle", 1);
+  const auto sale = shop.buy(shop.sign_up("bob"), bicycle);
   shop.node.advance(milliseconds{2000});
   auto facts = shop.collect_facts();
   REQUIRE(verify::check_invariants(facts).violations.empty());

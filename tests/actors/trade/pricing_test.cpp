@@ -57,8 +57,11 @@ TEST_CASE("discounts never lose a cent or exceed their line", "[pricing]") {
   for (int run = 0; run < 300; ++run) {
     const std::uint64_t price_max = run % 2 == 0 ? 3 : money_amount_max;
     std::vector<sale_line> lines;
-    for (auto n = up_to(sale_lines_max); n > 0; --n)
-      lines.push_back(line(n % 3 == 0 ? ann : eve, up_to(price_max) - 1, up_to(1000)));
+    for (auto n = up_to(sale_lines_max); n > 0; --n) {
+      const auto quantity = up_to(1000);
+      const auto price = up_to(price_max) - 1;
+      lines.push_back(line(n % 3 == 0 ? ann : eve, price, quantity));
+    }
     const auto priced =
         price_purchase(lines,
                        {{{.code = "ALL", .percent_off = up_to(100)}},

@@ -457,10 +457,11 @@ TEST_CASE("any accepted sequence keeps numbers and active names unique") {
       case 6:
         if (chance() % 4 == 0) return {system, remove_dead{node}};
         [[fallthrough]];
-      default:
-        return {system,
-                record_members{{members_on(static_cast<placement::partition_number>(chance() % 4),
-                                           {node}, s.version + chance() % 3)}}};
+      default: {
+        const auto version = s.version + chance() % 3;
+        const auto partition = static_cast<placement::partition_number>(chance() % 4);
+        return {system, record_members{{members_on(partition, {node}, version)}}};
+      }
     }
   };
   std::size_t accepted = 0;

@@ -245,7 +245,11 @@ TEST_CASE("moving a group adds only a few learners at a time") {
 TEST_CASE("load balancing converges") {
   auto cluster = grown(64, 5);
   std::mt19937_64 chance{7};
-  for (auto& group : cluster.groups) group.load = chance() % 1000 * (chance() % 10 == 0 ? 5 : 1);
+  for (auto& group : cluster.groups) {
+    const auto usual_load = chance() % 1000;
+    const bool is_busy = chance() % 10 == 0;
+    group.load = usual_load * (is_busy ? 5 : 1);
+  }
   cluster.converge(500);
   is_even(cluster, 3);
   std::vector<std::uint64_t> loads(5);

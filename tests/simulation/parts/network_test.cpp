@@ -307,8 +307,9 @@ TEST_CASE("equal seeds and actions give equal traces, other seeds different ones
     }
     return w.log.hash();
   };
-  CHECK(hash_of_run(1) == hash_of_run(1));
-  CHECK(hash_of_run(1) != hash_of_run(2));
+  const auto first_hash = hash_of_run(1);
+  CHECK(hash_of_run(1) == first_hash);
+  CHECK(hash_of_run(2) != first_hash);
 }
 
 }  // namespace

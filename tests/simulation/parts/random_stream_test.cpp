@@ -83,7 +83,8 @@ TEST_CASE("a node's random source fills any number of bytes and gives different 
   chance.fill_with_random_bytes(bytes, 17);
   CHECK(bytes[17] == 0);
   CHECK(std::set<unsigned char>(bytes, bytes + 17).size() > 8);
-  CHECK(chance.random_request_id() != chance.random_request_id());
+  const auto first = chance.random_request_id();
+  CHECK(chance.random_request_id() != first);
 }
 
 }  // namespace
