@@ -13,7 +13,8 @@ int run_demo(int count, const char* const* words) {
   std::error_code failed;
   const auto program = std::filesystem::read_symlink("/proc/self/exe", failed);
   const auto prefix = program.parent_path().parent_path();
-  for (const auto& script : {prefix / "share/resalehub/demo.py", prefix / "deploy/demo.py"}) {
+  for (const auto& folder : {prefix / "share/resalehub", prefix}) {
+    const auto script = folder / "demo/__main__.py";
     if (!std::filesystem::exists(script, failed)) continue;
     std::vector<const char*> arguments{"/usr/bin/python3", script.c_str(), program.c_str()};
     for (int i = 2; i < count; ++i)

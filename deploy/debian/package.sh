@@ -31,7 +31,7 @@ root=debian/tmp
 documents=$root/usr/share/doc/resalehub
 install -D --strip "$program" $root/usr/bin/resalehub
 clock=$root/usr/lib/resalehub/demo_clock.so
-cc -shared -fPIC -O2 -o demo_clock.so "$checkout/deploy/demo_clock.c"
+cc -shared -fPIC -O2 -o demo_clock.so "$checkout/demo/clock.c"
 install -D -m 644 --strip demo_clock.so $clock
 install -D -m 644 -t $root/etc/resalehub debian/node.toml
 install -D -m 644 -t $root/lib/systemd/system debian/resalehub.service

@@ -49,14 +49,14 @@ def copy_documents(names: list[str], folder: pathlib.Path) -> None:
 
 
 def copy_demo(folder: pathlib.Path) -> None:
-    """Copies the scripts and their data. package.sh builds the library of demo_clock.c."""
-    for script in ROOT.glob("deploy/demo*.py"):
+    """Copies the scripts and their data. package.sh builds the library of demo/clock.c."""
+    for script in ROOT.glob("demo/*.py"):
         copy(script, folder / script.name)
-    copy(ROOT / "deploy/demo", folder / "demo")
-    copy(ROOT / "web/public/pictures", folder / "demo/pictures")
+    copy(ROOT / "demo/content", folder / "content")
+    copy(ROOT / "web/public/pictures", folder / "pictures")
 
 
 if __name__ == "__main__":
     share = pathlib.Path(sys.argv[1]).resolve()
     copy_documents(MANUAL + EXAMPLES, share / "doc/resalehub")
-    copy_demo(share / "resalehub")
+    copy_demo(share / "resalehub/demo")

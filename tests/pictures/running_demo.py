@@ -5,12 +5,13 @@ import os
 from typing import Any
 from urllib.parse import quote
 
-import demo
-from demo_client import Client, fresh_key
+from demo.client import Client, fresh_key
+from demo.node import OPTIONS, stock_in_the_past
+from demo.shop import Shop
 from harness.node import TEST_OPTIONS, Node
 from harness.waiting import wait_until
 
-DEMO_OPTIONS = dict.fromkeys(TEST_OPTIONS) | demo.OPTIONS  # None selects an option's default
+DEMO_OPTIONS = dict.fromkeys(TEST_OPTIONS) | OPTIONS  # None selects an option's default
 
 
 class RunningDemo:
@@ -19,10 +20,10 @@ class RunningDemo:
         for name in [name for name in os.environ if name.startswith("RESALEHUB_")]:
             del os.environ[name]
         self.node = node = Node(DEMO_OPTIONS, program=program)
-        demo.stock_in_the_past(program, [f"--data-dir={node.data}", f"--http={node.http}",
-                                         f"--admin={node.admin}", "--links.port=0"], node.data)
+        stock_in_the_past(program, [f"--data-dir={node.data}", f"--http={node.http}",
+                                    f"--admin={node.admin}", "--links.port=0"], node.data)
         node.start(seconds=60)
-        self.shop = demo.Shop(node.http)
+        self.shop = Shop(node.http)
         self.scene_cleanup = contextlib.ExitStack()  # is unwound after each picture
 
     def restart_with(self, options: dict[str, Any]) -> None:

@@ -3,8 +3,8 @@
 No scene needs another one, so that each picture can be taken alone.
 """
 
-import demo
-from demo_client import Client
+from demo.client import Client
+from demo.shop import money, read_toml
 from harness.backups import Backups
 from harness.cluster import Cluster
 from harness.market import change_market
@@ -27,7 +27,7 @@ def press(page: Page, name: str) -> None:
 def buy(market: RunningDemo, **goods: object) -> str:
     """Returns the id of Mara's paid order."""
     return market.post("mara", "/v1/checkouts", goods | {
-        "address": demo.read_toml("people.toml")["addresses"]["mara"],
+        "address": read_toml("people.toml")["addresses"]["mara"],
         "complete": {"payment_method": "pm_card_visa"}})["order_ids"][0]
 
 
@@ -41,7 +41,7 @@ def bargain_and_buy(market: RunningDemo, page: Page) -> None:
     listing = market.find_listing("Wool coat, camel")
     room = market.post("mara", "/v1/rooms", {"listing_id": listing})["id"]
     market.say("mara", room, "Hello Pilar! Would you take a little less for the coat?")
-    offer = market.post("mara", f"/v1/listings/{listing}/offers", {"amount": demo.money("100")})
+    offer = market.post("mara", f"/v1/listings/{listing}/offers", {"amount": money("100")})
     market.post("pilar", f"/v1/offers/{offer['id']}/accept")
     order = buy(market, offer_id=offer["id"])
     market.post("pilar", f"/v1/orders/{order}/ship",

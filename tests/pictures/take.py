@@ -16,10 +16,10 @@ import traceback
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-sys.path += [str(ROOT / "tests" / "process"), str(ROOT / "deploy")]
+sys.path += [str(ROOT / "tests" / "process"), str(ROOT)]
 
-import demo
 import scenes
+from demo.shop import PASSWORD
 from harness.waiting import wait_until
 from PIL import Image
 from playwright.sync_api import Browser, Page, expect, sync_playwright
@@ -119,7 +119,7 @@ def take(browser: Browser, market: RunningDemo, picture: Picture) -> bytes:
         context.add_init_script(COUNT_REQUESTS)
         if picture.person:
             context.request.post("/v1/auth/login", fail_on_status_code=True, data={
-                "email": f"{picture.person}@demo.example", "password": demo.PASSWORD,
+                "email": f"{picture.person}@demo.example", "password": PASSWORD,
                 "cookie": True})
         page = context.new_page()
         if picture.path:

@@ -2,4 +2,4 @@
  * the clock of the demo itself. Built by tests/process/harness/shims.py. */
 
 #define SHIFT_VARIABLE "SHIFT_CLOCK_FILE"
-#include "../../deploy/demo_clock.c"
+#include "../../demo/clock.c"

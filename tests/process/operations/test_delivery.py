@@ -576,7 +576,8 @@ def test_the_package_runs_the_demo_with_its_history_without_checkout_and_compile
 
 def test_the_demo_names_the_package_of_a_missing_pillow(release, unpacked):
     # -S hides all installed packages.
-    ended = subprocess.run([sys.executable, "-IS", unpacked / "share/resalehub/demo.py", "program"],
+    script = unpacked / "share/resalehub/demo/__main__.py"
+    ended = subprocess.run([sys.executable, "-IS", script, "program"],
                            capture_output=True, text=True, timeout=60, check=False)
     assert ended.returncode == 1
     assert "apt install python3-pil" in ended.stderr and "Traceback" not in ended.stderr

@@ -36,7 +36,7 @@ CHOSEN = list(MOMENTS) if os.environ.get("RESALEHUB_FULL_SIZE") else ["wednesday
 
 def run_demo(node):
     """Fills the node and returns what the demo prints."""
-    command = [sys.executable, ROOT / "deploy/demo.py", f"http://{node.http}",
+    command = [sys.executable, ROOT / "demo", f"http://{node.http}",
                f"http://{node.admin}"]
     return subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True,
                           timeout=180 * TIMEOUT_FACTOR).stdout
@@ -95,7 +95,7 @@ def test_the_demo_adds_no_staff_to_a_market_that_has_an_owner(new_node):
 
 
 def test_the_demo_names_a_port_that_is_in_use(new_node, tmp_path):
-    command = [sys.executable, ROOT / "deploy/demo.py", binary(), "--data-dir", tmp_path,
+    command = [sys.executable, ROOT / "demo", binary(), "--data-dir", tmp_path,
                "--http", new_node.http, "--admin", f"127.0.0.1:{free_port()}", "--links.port=0"]
     ended = subprocess.run(command, env=clean_environment(), capture_output=True, text=True,
                            timeout=60 * TIMEOUT_FACTOR)
@@ -150,6 +150,6 @@ def check_history(moment, http, admin):
 
 @pytest.mark.parametrize("moment", CHOSEN)
 def test_the_demo_has_90_days_of_trade_whose_journal_hledger_reads(moment, tmp_path):
-    command = [sys.executable, ROOT / "deploy/demo.py", binary()]
+    command = [sys.executable, ROOT / "demo", binary()]
     with demo_at(moment, command, tmp_path) as (http, admin):
         check_history(moment, http, admin)

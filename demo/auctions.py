@@ -1,9 +1,6 @@
 """The demo's auctions: Mara leads in one and is outbid in another, and a third has no bid yet."""
 
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from demo import Shop
+from demo.shop import Shop
 
 DAY_S = 86_400
 
@@ -23,7 +20,7 @@ AUCTIONS: dict[str, tuple[dict[str, object], dict[str, int]]] = {
 }
 
 
-def start_auctions(shop: "Shop") -> None:
+def start_auctions(shop: Shop) -> None:
     """Does nothing in a market whose owner has not turned auctions on."""
     if shop.send(None, "GET", "/v1/market").get("auctions") is None:
         return

@@ -1,33 +1,19 @@
-"""The demo's part of the legal duties: sellers' declarations, tax data and notices."""
+"""The demo's part of the legal duties: sellers' tax data, and notices."""
 
-from typing import TYPE_CHECKING
+from demo.shop import Shop
 
-if TYPE_CHECKING:
-    from demo import Shop
-
-STREET = {"line1": "Marktplatz 1", "postal_code": "04109", "city": "Leipzig", "country": "DE"}
-BUSINESSES = {"otto": STREET | {"name": "Brandts Trödelladen", "phone": "+49 30 23125 100",
-                                "email": "otto@demo.example"}}
-PRODUCT_SAFETY = {"manufacturer": "Example Works\nQuay 7, 20095 Hamburg\nworks@demo.example",
-                  "warnings": "Used goods: check them before the first use."}
 TAX_DATA = {"type": "individual", "birth_date": "1990-12-31", "street": "Marktplatz 1",
             "postal_code": "04109", "city": "Leipzig", "country": "DE",
             "tax_numbers": [{"country": "DE", "number": "86095742719"}]}  # a published example
 
 
-def declare_seller(shop: "Shop", seller: str) -> None:
-    business = BUSINESSES.get(seller)
-    declaration = {"kind": "business", "business": business} if business else {"kind": "private"}
-    shop.send(seller, "PUT", "/v1/me/seller/declaration", declaration)
-
-
-def give_tax_data(shop: "Shop", seller: str, full_name: str) -> None:
+def give_tax_data(shop: Shop, seller: str, full_name: str) -> None:
     first_name, _, name = full_name.partition(" ")
     shop.send(seller, "PUT", "/v1/me/seller/tax",
               TAX_DATA | {"first_name": first_name, "name": name})
 
 
-def send_notices(shop: "Shop") -> None:
+def send_notices(shop: Shop) -> None:
     """A visitor reports a listing, and somebody who cannot sign in writes to support."""
     listing = next(one for one, seller in shop.listings.values() if seller == "sami")
     shop.post(None, "/v1/notices", {

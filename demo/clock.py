@@ -1,4 +1,4 @@
-"""Sets back the wall clock of the demo's node, with the library of demo_clock.c.
+"""Sets back the wall clock of the demo's node, with the library of clock.c.
 
 The package contains the library. A checkout, which has a compiler, builds it for each run.
 """
@@ -13,7 +13,7 @@ import tempfile
 from collections.abc import Iterator
 
 HERE = pathlib.Path(__file__).resolve().parent
-SOURCE = HERE / "demo_clock.c"
+SOURCE = HERE / "clock.c"
 DAY_S = 86_400
 
 
@@ -36,7 +36,7 @@ def open_clock(days_back: int) -> Iterator[Clock]:
             library = folder / "demo_clock.so"
             subprocess.run(["cc", "-shared", "-fPIC", "-O2", "-o", library, SOURCE], check=True)
         else:
-            library = HERE.parents[1] / "lib/resalehub/demo_clock.so"  # see debian/package.sh
+            library = HERE.parents[2] / "lib/resalehub/demo_clock.so"  # deploy/debian/package.sh
         shared = folder / "ahead_s"
         shared.write_bytes(bytes(8))
         with open(shared, "r+b") as file:

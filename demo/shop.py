@@ -1,28 +1,12 @@
-"""Fills a node with settings, people, listings, questions, conversations, offers and orders.
-
-    demo.py URL [ADMIN_URL]        a running node; the owner and the staff need its admin listener
-    demo.py PROGRAM [OPTION...]    starts `PROGRAM serve OPTION...`, fills it, and runs until it ends
-
-The texts are in the folder demo/. All requests have fixed idempotency keys, so a run continues where
-an interrupted one ended. The last request creates the account of a visitor: if it exists, the shop
-is full and nothing is sent. A new data directory also gets a past (demo_history.py).
-"""
+"""The steps that the demo's people take through the API. Their texts are in content/."""
 
 import base64
 import collections
-import concurrent.futures
 import csv
 import hashlib
-import importlib.util
 import itertools
 import json
 import pathlib
-import re
-import shutil
-import signal
-import subprocess
-import sys
-import tempfile
 import threading
 import time
 import tomllib
@@ -30,65 +14,41 @@ from collections.abc import Callable
 from typing import Any
 from urllib.parse import quote, urlsplit
 
-if not importlib.util.find_spec("PIL"):
-    sys.exit(f"The demo needs Pillow, which {sys.executable} does not have. "
-             "On Debian: apt install python3-pil")
+from demo import drawings
+from demo.client import Client
 
 HERE = pathlib.Path(__file__).resolve().parent
-IS_INSTALLED = (HERE / "demo" / "pictures").is_dir()  # see debian/shared_files.py
-if IS_INSTALLED:
-    DRAWINGS = HERE / "demo" / "pictures"
-    sys.dont_write_bytecode = True  # removing the package would leave these files behind
-else:
-    DRAWINGS = HERE.parent / "web" / "public" / "pictures"
-
-import demo_auctions  # noqa: E402
-import demo_drawings  # noqa: E402
-import demo_duties  # noqa: E402
-import demo_history  # noqa: E402
-from demo_client import Client  # noqa: E402
-from demo_clock import Clock, open_clock  # noqa: E402
+CONTENT = HERE / "content"
+IS_INSTALLED = (HERE / "pictures").is_dir()  # see deploy/debian/shared_files.py
+DRAWINGS = HERE / "pictures" if IS_INSTALLED else HERE.parent / "web" / "public" / "pictures"
 
 PASSWORD = "a bicycle for two"
-CONNECTIONS = 8
 RULES = [
     {"name": "Contact details in public", "type": "contact_details", "action": "hold",
      "applies_to": ["question", "review", "profile"]},
     {"name": "Advance payment", "type": "words", "action": "hold",
      "applies_to": ["listing", "message"], "values": ["gift card", "wire the money"]},
 ]
-COUPON = {"code": "SPRING10", "percent_off": 10}
-OWNER = ("admin", "Ada", "administrator")
-STAFF = [("moderator", "Milo", "moderator"), ("support", "Sunny", "support")]
-UPLOADS = 3  # at a time; a node takes four from one person
 # The newest listings of these categories also show two details: a zoom and its focus.
 WITH_DETAILS = ("bikes.city", "electronics.cameras", "garden.plants")
 DETAILS = ((2, 0.17 - 0.05j), (2, -0.17 + 0.05j))
-AVATAR = "Aloe, small plants in clay pots"
 DONE = (200, 201, 409)  # 409: an interrupted run has taken this step
-# Options of the demo's own node: all its people come from one address.
-OPTIONS = {"log.requests": "false", "limits.signup_per_min": 1000, "limits.login_per_min": 1000,
-           "limits.rooms_per_h": 1000, "limits.messages_per_min": 1000,
-           "limits.requests_per_s": 10_000, "pictures.threads": UPLOADS}
-# Deadlines that move money follow each jump of the clock at once. Sessions outlast the history,
-# and so do the pictures, which are uploaded on its first day.
-PAST_OPTIONS = OPTIONS | {"clock.jump_hold_ms": 0, "clock.outage_ms": 0,
-                          "auth.refresh_ms": 100 * 86_400_000,
-                          "pictures.unused_ms": 200 * 86_400_000}
-# With any other option, a node may reach a service that has the real time.
-HARMLESS_OPTIONS = ("data_dir", "http.address", "http.port", "admin.address", "admin.port",
-                    "links.port", "log.", "limits.", "auth.argon2_")
+STREET = {"line1": "Marktplatz 1", "postal_code": "04109", "city": "Leipzig", "country": "DE"}
+BUSINESSES = {"otto": STREET | {"name": "Brandts Trödelladen", "phone": "+49 30 23125 100",
+                                "email": "otto@demo.example"}}
+PRODUCT_SAFETY = {"manufacturer": "Example Works\nQuay 7, 20095 Hamburg\nworks@demo.example",
+                  "warnings": "Used goods: check them before the first use."}
 
 
 def read_toml(name):
-    return tomllib.loads((HERE / "demo" / name).read_text(encoding="utf-8"))
+    return tomllib.loads((CONTENT / name).read_text(encoding="utf-8"))
 
 
 def read_listings():
     """Returns the listings in the order in which they are published. The file is sorted by
     category; the first of each category are published last, so that the shop's first page shows
     something of everything."""
-    with open(HERE / "demo" / "listings.tsv", encoding="utf-8", newline="") as file:
+    with open(CONTENT / "listings.tsv", encoding="utf-8", newline="") as file:
         rows = list(csv.DictReader(file, delimiter="\t", quoting=csv.QUOTE_NONE))
     places = collections.Counter()
     for row in rows:
@@ -288,7 +248,7 @@ class Shop:
             return
         token = self.post("admin", "/v1/admin/places/uploads", {})["token"]
         self.send("admin", "PUT", f"/v1/admin/places/uploads/{token}",
-                  (HERE / "demo" / "places.tsv").read_bytes(), headers={"Content-Type": "text/plain"})
+                  (CONTENT / "places.tsv").read_bytes(), headers={"Content-Type": "text/plain"})
 
     def request_refund(self, buyer):
         orders = self.send(buyer, "GET", "/v1/orders")["data"]
@@ -304,7 +264,10 @@ class Shop:
     def open_seller_account(self, name: str) -> None:
         self.post(name, "/v1/me/seller", {})
         if self.has_duties:
-            demo_duties.declare_seller(self, name)
+            business = BUSINESSES.get(name)
+            self.send(name, "PUT", "/v1/me/seller/declaration",
+                      {"kind": "business", "business": business} if business
+                      else {"kind": "private"})
 
     def upload(self, person: str, file: bytes) -> str:
         """Returns the id of a picture. It needs no fixed key: the same file gets the same id."""
@@ -318,7 +281,7 @@ class Shop:
 
     def upload_pictures(self, row: dict) -> None:
         details = DETAILS if row["place"] == 0 and row["category"] in WITH_DETAILS else ()
-        files = [demo_drawings.paint_jpeg(row["title"], *view) for view in ((1, 0j), *details)]
+        files = [drawings.paint_jpeg(row["title"], *view) for view in ((1, 0j), *details)]
         self.pictures[row["title"]] = [self.upload(row["seller"], file) for file in files]
 
     def publish(self, row: dict, key: str) -> str:
@@ -329,9 +292,8 @@ class Shop:
             "location": location_of(row), "images": self.pictures[row["title"]]} | delivery_of(row)
         if row["fields"]:  # the content of a TOML table
             body |= tomllib.loads(f"fields = {{{row['fields']}}}")
-        if row["seller"] in demo_duties.BUSINESSES:
-            body["product_safety"] = demo_duties.PRODUCT_SAFETY | {
-                "product_identifier": row["title"]}
+        if row["seller"] in BUSINESSES:
+            body["product_safety"] = PRODUCT_SAFETY | {"product_identifier": row["title"]}
         listing = self.post(row["seller"], "/v1/listings", body, key=key)
         self.post(row["seller"], f"/v1/listings/{listing['id']}/publish", statuses=DONE)
         return listing["id"]
@@ -435,194 +397,8 @@ class Shop:
         for number, line in enumerate(lines):
             author, _, words = line.partition(": ")
             self.send(author, "PUT", f"{path}/read", {"seq": number})
-            self.post(author, f"{path}/messages", {"client_msg_id": f"demo-{number}", "text": words})
+            self.post(author, f"{path}/messages",
+                      {"client_msg_id": f"demo-{number}", "text": words})
         if not unread:
             for person in (buyer, seller):
                 self.send(person, "PUT", f"{path}/read", {"seq": len(lines)})
-
-
-def stock(shop: Shop, admin: str | None, clock: Clock | None = None) -> None:
-    """With the node's clock, the shop grows over many days."""
-    people = read_toml("people.toml")
-    listings = read_listings()
-    has_own_settings = False
-    with concurrent.futures.ThreadPoolExecutor(CONNECTIONS) as threads:
-
-        def for_all(function, rows):
-            """Calls the function for all rows, starting in their order."""
-            list(threads.map(lambda row: function(**row), rows))
-
-        list(threads.map(shop.sign_up, *zip(*people["people"].items())))
-        if admin and shop.hire(admin, *OWNER):
-            has_own_settings = shop.set_up_market()
-            shop.load_places()
-            shop.has_duties = shop.send(None, "GET", "/v1/market").get("duties") is not None
-        list(threads.map(shop.add_address, *zip(*people["addresses"].items())))
-        list(threads.map(shop.open_seller_account, {row["seller"] for row in listings}))
-        with concurrent.futures.ThreadPoolExecutor(UPLOADS) as uploads:
-            list(uploads.map(shop.upload_pictures, listings))
-        if admin and clock and shop.has_owner():
-            demo_history.History(shop, admin, clock).live(listings)
-            for person in list(shop.tokens):
-                shop.refresh(person)  # now, so that no two threads do it at once
-        else:
-            list(threads.map(shop.sell, listings))
-        for_all(shop.ask, people["questions"])
-        for_all(shop.offer, people["offers"])
-        for_all(shop.wish, people["wishes"])
-    shop.post("aino", "/v1/me/seller/coupons", COUPON, statuses=DONE)
-    avatar = shop.upload("aino", demo_drawings.paint_jpeg(AVATAR, 0.9))
-    shop.send("aino", "PUT", "/v1/me/avatar", {"image": avatar})
-    for order in people["orders"]:
-        shop.buy(**order)
-    for line in people["carts"]:
-        shop.add_to_cart(**line)
-    for conversation in people["conversations"]:
-        shop.talk(**conversation)
-    demo_auctions.start_auctions(shop)
-    shop.advertise("Blue city bike, 7 gears")
-    if shop.has_owner():
-        for person in STAFF:
-            shop.hire(admin, *person)
-        shop.publish_legal_pages()
-        for name in "bao", "chidi", "greta", "jonas", "katrin", "mei":
-            shop.verify_email(admin, name)
-        shop.request_refund("mara")
-        shop.fill_desks()
-        shop.post("admin", "/v1/admin/coupons", {"code": "WELCOME10", "percent_off": 10},
-                  statuses=DONE)
-    if shop.has_duties:
-        for name in "aino", "bao", "greta":
-            demo_duties.give_tax_data(shop, name, people["people"][name])
-        demo_duties.send_notices(shop)
-    if has_own_settings:
-        shop.feature(admin, "Canon AE-1 with 50 mm lens")
-        shop.turn_on_safeguards(admin)
-    shop.sign_up("visitor", "Visitor")
-
-
-def fill(address, admin=None):
-    """Returns whether this run has given the market an owner."""
-    shop = Shop(address)
-    if not shop.sign_in("visitor", statuses=(200, 401)):
-        print("Filling the shop.", flush=True)
-        stock(shop, admin)
-    print(f"""
-The shop is full: http://{address}
-  mara@demo.example   buys: has a cart, orders and unread messages
-  aino@demo.example   sells: has listings, sales, a balance, and offers and questions to answer
-  admin@demo.example  is the owner: changes look, fields and fees at http://{address}/owner
-                      (like moderator@ and support@, only if the admin listener is open and
-                      the market has no staff of its own)
-                      Staff need no second factor in the demo. In a real market they do.
-  password            {PASSWORD}
-  coupon              {COUPON["code"]}, for Aino's items in a cart
-  manual              http://{address}/manual/
-""", flush=True)
-    return shop.has_owner()
-
-
-def start(program, options, defaults=OPTIONS, output=sys.stdout, **process_options):
-    """Returns the process and the addresses that it prints first: public and admin."""
-    given = {option.lstrip("-").partition("=")[0].replace("-", "_") for option in options}
-    added = [f"--{name}={value}" for name, value in defaults.items() if name not in given]
-    process = subprocess.Popen([program, "serve", *added, *options], stdout=subprocess.PIPE,
-                               text=True, **process_options)
-    for line in process.stdout:
-        print(line, end="", flush=True, file=output)
-        found = re.findall(r"http://(\S+?:\d+)", line)
-        if found:
-            return process, found[:2]
-    sys.exit(process.wait())
-
-
-def wait_until_ready(address: str) -> None:
-    """A node listens before it has read the market's settings, and refuses commands until then."""
-    client = Client(address)
-    wait_for(lambda: client.call("GET", "/readyz").status == 200, "the node to be ready")
-
-
-def find_new_playground(program: str, options: list[str]) -> pathlib.Path | None:
-    """Returns the data directory if it is empty and the node would use only its sandboxes."""
-    explained = subprocess.run([program, "config", "explain", "--json", *options],
-                               capture_output=True, text=True, check=False)
-    if explained.returncode != 0:
-        return None  # the node will name the cause
-    settings = {one["name"]: one for one in json.loads(explained.stdout)}
-    data = pathlib.Path(settings["data_dir"]["value"])
-    is_plain = all(one["source"] == "default" or name.startswith(HARMLESS_OPTIONS)
-                   for name, one in settings.items())
-    return data if is_plain and not any(data.glob("*")) else None
-
-
-def stock_in_the_past(program: str, options: list[str], data: pathlib.Path) -> None:
-    """Runs a node of its own for that. If it cannot finish, `data` is empty again."""
-    print(f"Trading for {demo_history.DAYS} days; this takes about a minute.", flush=True)
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
-    with open_clock(demo_history.DAYS) as clock, tempfile.TemporaryFile("w+") as log:
-        process = None
-        try:
-            process, addresses = start(program, options, PAST_OPTIONS, log, stderr=log,
-                                       env=clock.environment)
-            wait_until_ready(addresses[0])
-            stock(Shop(addresses[0]), addresses[1], clock)
-        except BaseException as error:
-            if process:
-                process.kill()
-                process.wait()
-            for entry in data.glob("*"):
-                shutil.rmtree(entry) if entry.is_dir() else entry.unlink()
-            if isinstance(error, KeyboardInterrupt):
-                print("Stopped. The next start begins the demo again.")
-                sys.exit(0)
-            log.seek(0)
-            if isinstance(error, SystemExit):  # the node did not start, and has said why
-                sys.exit("".join(line for line in log if line.startswith("resalehub:"))
-                         + f"the demo's node ended with status {error}")
-            sys.exit(f"{''.join(log.readlines()[-5:])}the demo failed: {error}")
-        process.terminate()
-        process.wait()
-
-
-def start_and_fill(program, options):
-    if data := find_new_playground(program, options):
-        stock_in_the_past(program, options, data)
-    process, addresses = start(program, options)
-    stopped = threading.Event()
-
-    def stop(*_: object) -> None:
-        stopped.set()
-        process.terminate()
-
-    for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, stop)
-    signal.signal(signal.SIGHUP, lambda *_: process.send_signal(signal.SIGHUP))
-    try:
-        wait_until_ready(addresses[0])
-        has_owner = fill(*addresses)
-    except Exception as error:
-        if process.poll() is None:
-            process.terminate()
-        process.wait()
-        if stopped.is_set():
-            print("Stopped. The next start fills the rest of the shop.")
-            return 0
-        sys.exit(f"the demo failed: {error}")
-    for line in process.stdout:
-        # The node has printed the link for a first owner meanwhile, which no longer works.
-        if not (has_owner and "/setup#" in line):
-            print(line, end="", flush=True)
-    return process.wait()
-
-
-def main(words):
-    if not words:
-        sys.exit(__doc__)
-    if words[0].startswith("http://"):
-        fill(*(url.removeprefix("http://").rstrip("/") for url in words))
-        return 0
-    return start_and_fill(words[0], words[1:])
-
-
-if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))

@@ -9,14 +9,11 @@ import dataclasses
 import functools
 import random
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from demo_client import Client, fresh_key
-from demo_clock import Clock
-from demo_duties import STREET
-
-if TYPE_CHECKING:
-    from demo import Shop
+from demo.client import Client, fresh_key
+from demo.clock import Clock
+from demo.shop import STREET, Shop
 
 DAYS = 90
 PRICE_MAX = 250  # euros
@@ -41,7 +38,7 @@ class Sale:
 
 
 class History:
-    def __init__(self, shop: "Shop", admin: str, clock: Clock) -> None:
+    def __init__(self, shop: Shop, admin: str, clock: Clock) -> None:
         self.shop = shop
         self.admin = admin
         self.operator = Client(admin)

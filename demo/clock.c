@@ -1,5 +1,5 @@
 /* Preloaded into a node process: moves its wall clock by the seconds that another process writes
- * into a shared file, so that time passes without waiting. demo_clock.py builds and controls it.
+ * into a shared file, so that time passes without waiting. clock.py builds and controls it.
  *
  * The shift adds to that of a library which is preloaded after this one. The tests use that to run
  * the demo on another date: they build this file with another SHIFT_VARIABLE. */

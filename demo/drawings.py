@@ -1,6 +1,6 @@
-"""Paints the pictures of the demo's listings from demo/drawings.toml, which explains its notation.
+"""Paints the pictures of the listings from content/drawings.toml, which explains its notation.
 
-    demo_drawings.py FILE    writes all of them on one sheet
+    drawings.py FILE    writes all of them on one sheet
 """
 
 import dataclasses
@@ -15,7 +15,7 @@ from collections.abc import Iterator
 
 from PIL import Image, ImageColor, ImageDraw
 
-SOURCE = tomllib.loads((pathlib.Path(__file__).parent / "demo/drawings.toml").read_text("utf-8"))
+SOURCE = tomllib.loads((pathlib.Path(__file__).parent / "content/drawings.toml").read_text("utf-8"))
 WIDTH, HEIGHT = 480, 640  # a node would encode a wider picture in one more size
 OVERSAMPLING = 2  # Pillow does not smooth edges
 Colour = tuple[int, ...]
