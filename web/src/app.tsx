@@ -1,6 +1,14 @@
 import { QueryClientProvider } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { createBrowserRouter, Navigate, Outlet, RouterProvider, useLocation, useRouteError } from 'react-router-dom';
+import {
+  createBrowserRouter,
+  matchRoutes,
+  Navigate,
+  Outlet,
+  RouterProvider,
+  useLocation,
+  useRouteError,
+} from 'react-router-dom';
 import type { RouteObject } from 'react-router-dom';
 
 import { queryClient, useMe } from './api/queries';
@@ -8,6 +16,7 @@ import { hasSession } from './api/session';
 import { reportUncaught } from './api/uncaught';
 import Browse from './catalog/browse';
 import { addTextFiles, useTexts } from './texts/language';
+import { HasRoute } from './ui/has_route';
 import { type LoadPage, page, toolPage } from './ui/lazy_page';
 import { NotFound } from './ui/not_found';
 import { Failure, Loading, Page } from './ui/page';
@@ -130,6 +139,8 @@ export const router = createBrowserRouter(routes, {
   },
 });
 
+const hasRoute = (path: string) => matchRoutes(router.routes, path)?.at(-1)?.route.path !== '*';
+
 /** Sends people who are not signed in to the sign-in page, and back afterwards. */
 function SignedInOnly() {
   const me = useMe();
@@ -159,7 +170,9 @@ function PageFailure() {
 export function App() {
   return (
     <QueryClientProvider client={queryClient}>
-      <RouterProvider router={router} />
+      <HasRoute value={hasRoute}>
+        <RouterProvider router={router} />
+      </HasRoute>
     </QueryClientProvider>
   );
 }

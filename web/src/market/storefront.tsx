@@ -3,37 +3,10 @@ import { createContext, type CSSProperties, type ReactNode, useContext, useSyncE
 
 import { currentLanguage } from '../texts/language';
 import type { Category, CategoryField, Palette, Storefront, Translated } from './settings';
+import { listen, storefront } from './storefront_store';
 
 export type * from './settings';
-
-const listeners = new Set<() => void>();
-let current: Storefront;
-
-/** Must finish before anything calls `storefront()`. Only the pages of the development server need a request. */
-export async function loadStorefront() {
-  const inline = document.getElementById('market')?.textContent;
-  if (inline) setStorefront(JSON.parse(inline));
-  else await reloadStorefront();
-}
-
-/** Asks the server for the latest revision. Without a response, the page keeps the one that it has. */
-export async function reloadStorefront() {
-  const response = await fetch('/v1/market/storefront', { cache: 'no-cache' }).catch(() => undefined);
-  if (response?.ok) setStorefront(await response.json());
-}
-
-export const storefront = () => current;
-
-/** Shows another revision on the whole page. */
-export function setStorefront(next: Storefront) {
-  current = next;
-  for (const listener of listeners) listener();
-}
-
-function listen(listener: () => void) {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
-}
+export { loadStorefront, reloadStorefront, setStorefront, storefront } from './storefront_store';
 
 const Previewed = createContext<Storefront | undefined>(undefined);
 
@@ -63,7 +36,7 @@ export function StorefrontPreview({ value, children }: { value: Storefront; chil
 
 /** Returns the language in which `translate` shows a text: the page's, the market's first, English, or any. */
 export function languageOf(texts: Translated): string | undefined {
-  return [currentLanguage(), current.languages[0]?.code, 'en', ...Object.keys(texts)].find(
+  return [currentLanguage(), storefront().languages[0]?.code, 'en', ...Object.keys(texts)].find(
     (code) => code && texts[code],
   );
 }
@@ -73,13 +46,13 @@ export const translate = (texts: Translated): string => texts[languageOf(texts) 
 export const pictureUrl = (hash: string) => `/v1/market/pictures/${hash}`;
 
 /** Returns the category after its ancestors. For a category that was deleted, it returns those that remain. */
-export function pathTo(id: string, categories = current.categories): Category[] {
+export function pathTo(id: string, categories = storefront().categories): Category[] {
   const next = categories.find((one) => id === one.id || id.startsWith(`${one.id}.`));
   return next ? [next, ...pathTo(id, next.children)] : [];
 }
 
 /** Returns the fields of a category after those that it inherits, also the retired ones. Its own copy of one wins. */
-export function fieldsOf(category: string, categories = current.categories): CategoryField[] {
+export function fieldsOf(category: string, categories = storefront().categories): CategoryField[] {
   const all = pathTo(category, categories).flatMap((one) => one.fields);
   return [...new Map(all.map((field) => [field.id, field])).values()];
 }

@@ -1,35 +1,13 @@
 /** Shows a person's membership in place of a page that a closed market would refuse. The server does the refusing. */
-import { useQuery } from '@tanstack/react-query';
 import { Suspense } from 'react';
 import { Outlet, useLocation } from 'react-router-dom';
 
-import { api, bodyOf, Problem } from '../api/client';
 import { useMe } from '../api/queries';
-import { reloadStorefront, useStorefront } from '../market/storefront';
+import { useStorefront } from '../market/storefront';
 import { lazyPart } from '../ui/lazy_part';
+import { useMembership } from './queries';
 
 const MembershipPage = lazyPart(() => import('./page'));
-
-async function loadMembership() {
-  try {
-    return await bodyOf(api.GET('/v1/membership'));
-  } catch (error) {
-    if (error instanceof Problem && error.status === 404) await reloadStorefront(); // the market has opened
-    throw error;
-  }
-}
-
-/** The repetition also renews the session's cookie, which the pictures of a closed market need. */
-export function useMembership() {
-  const me = useMe();
-  const { membership } = useStorefront();
-  return useQuery({
-    queryKey: ['membership', me?.id, me?.email, me?.verification.email_verified],
-    queryFn: loadMembership,
-    enabled: !!me && !!membership,
-    refetchInterval: 30_000,
-  });
-}
 
 export function GatedOutlet() {
   const me = useMe();

@@ -19,8 +19,8 @@ import { Icon } from '../ui/icons';
 import { NotFound } from '../ui/not_found';
 import { Load, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
-import { useMembership } from './gate';
 import { JoinRule } from './join_rule';
+import { useMembership } from './queries';
 
 export type Membership = components['schemas']['membership_view'];
 

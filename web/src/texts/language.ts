@@ -4,7 +4,7 @@
  */
 import { useSyncExternalStore } from 'react';
 
-import { storefront } from '../market/storefront';
+import { storefront } from '../market/storefront_store';
 import type { Texts } from './keys';
 import { directionOf, matchLanguage } from './locale';
 import { firstTextFiles, loadTextFile, type TextFileName } from './text_files';

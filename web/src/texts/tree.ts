@@ -1,6 +1,8 @@
 /** Turns compiled messages and the owner's texts into the tree that pages read: `t.nav.sell`, `t.nav.inCart({ count })`. */
 import format, { type CompiledMessage, type FormatOptions } from 'icu-minify/format';
 
+import { isPlain } from './plain';
+
 /** The messages of a file, nested by the dots of their keys. */
 export interface MessageGroup {
   [name: string]: CompiledMessage | MessageGroup;
@@ -15,9 +17,6 @@ type Text = string | ((values: Values) => string);
 export interface TextGroup {
   [name: string]: Text | TextGroup;
 }
-
-/** A plain message is its own text, and needs no parser. */
-export const isPlain = (message: string) => !/\{|''/.test(message);
 
 const options: FormatOptions = {
   formatters: {

@@ -1,9 +1,8 @@
-import { useId } from 'react';
-import { matchRoutes } from 'react-router-dom';
+import { useContext, useId } from 'react';
 
-import { router } from '../../app';
 import { categoryPath } from '../../catalog/addresses';
 import { useOwnerTexts } from '../../texts/owner_texts';
+import { HasRoute } from '../../ui/has_route';
 import { translate } from '../storefront';
 import { useDraft } from './draft';
 import { categoryChoices } from './fees/choices';
@@ -12,11 +11,11 @@ import { limits } from './limits';
 import { LocalProblem } from './local_problem';
 
 /** Returns true for a path at which the shop has no page. `known` has the paths of own pages and categories. */
-function leadsNowhere(link: string, known: string[]): boolean {
+function leadsNowhere(link: string, known: string[], hasRoute: (path: string) => boolean): boolean {
   if (!link.startsWith('/')) return false;
   const path = link.replace(/[?#].*/, '');
   if (/^\/(pages|categories)\//.test(path)) return !known.includes(path);
-  return matchRoutes(router.routes, path)?.at(-1)?.route.path === '*';
+  return !hasRoute(path);
 }
 
 /** The target of a link. It proposes the pages of the shop, and warns of a path that it lacks. */
@@ -24,6 +23,7 @@ export function LinkField({ value, onChange, ...frame }: SettingProps<string>) {
   const t = useOwnerTexts();
   const { pages, categories } = useDraft().draft;
   const listId = useId();
+  const hasRoute = useContext(HasRoute);
   const proposals = [
     { path: '/?all', name: t.owner.links.allListings },
     { path: '/sell/new', name: t.nav.sell },
@@ -33,6 +33,7 @@ export function LinkField({ value, onChange, ...frame }: SettingProps<string>) {
   const isDead = leadsNowhere(
     value,
     proposals.map(({ path }) => path),
+    hasRoute,
   );
   return (
     <LocalProblem pointer={frame.pointer} text={isDead ? t.owner.links.nowhere : undefined}>
