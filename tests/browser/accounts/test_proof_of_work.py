@@ -2,11 +2,11 @@
 
 from urllib.parse import urlsplit
 
+from accessibility import violations
 from harness.market import change_market
 from harness.story import PASSWORD
 from harness.visitors import link_in, mail_of_type
 from playwright.sync_api import expect
-from shop.test_pages import AXE, violations
 from shop.test_shop import field
 
 EMAIL = "kim@example.org"
@@ -28,7 +28,6 @@ def test_a_person_signs_up_by_keyboard_and_verifies_on_another_device(node, mark
 
     dialog = page.get_by_role("dialog", name="Einen Moment")
     expect(dialog).to_contain_text("Die Prüfung ist fehlgeschlagen")
-    page.evaluate(AXE)
     assert violations(page) == ""
     page.keyboard.press("Shift+Tab")
     expect(dialog.get_by_role("checkbox")).to_be_focused()

@@ -5,13 +5,14 @@ import time
 from collections.abc import Callable
 
 import pytest
+from accessibility import assert_accessible
 from harness import pictures
 from harness.auctions import DAY_S, auction_path, bid, get_auction, start_auction, try_to_bid
 from harness.market import change_market, owner
 from harness.node import Node
 from harness.story import Market, euros
 from harness.waiting import wait_until
-from market.owner_steps import assert_accessible, save, settings_of
+from market.owner_steps import save, settings_of
 from playwright.sync_api import Page, expect
 from shop.shop_steps import PHONE, button, field, fill, heading, link
 from shop.test_take_over import APPENDED, DESKTOP, SHOWN, open_without_scripts

@@ -3,14 +3,14 @@
 from collections.abc import Callable
 
 import pytest
+from accessibility import assert_accessible
 from harness.market import change_market
 from harness.node import Node
 from harness.story import Market, Person, euros
 from harness.waiting import wait_until
-from market.owner_steps import assert_accessible
+from navigation import wait_until_loaded
 from playwright.sync_api import Page, expect
 from shop.shop_steps import PHONE, button, field, link, whole_cards_on_screen
-from shop.test_pages import wait_until_loaded
 
 Browse = Callable[..., Page]
 

@@ -1,8 +1,9 @@
 """Parcel sizes and countries in the listing form, on the listing's page and at the owner's."""
 
+from accessibility import assert_accessible
 from harness.market import owner
 from harness.story import euros
-from market.owner_steps import assert_accessible, save, settings_of
+from market.owner_steps import save, settings_of
 from playwright.sync_api import expect
 from shop.test_shop import button, field, fill
 

@@ -4,9 +4,9 @@ import pathlib
 import time
 
 import pytest
+from accessibility import violations
 from PIL import Image
 from playwright.sync_api import expect
-from shop.test_pages import AXE, violations
 from shop.test_shop import button, fill
 
 from harness import colours
@@ -162,7 +162,6 @@ def test_the_gallery_works_with_a_keyboard(browse, listing_path):
     expect_viewed(viewer, 3)
     page.keyboard.press("+")
     expect(button(viewer, "Zoom out")).to_be_enabled()
-    page.evaluate(AXE)
     assert violations(page) == ""
     page.keyboard.press("Escape")
     expect(gallery.get_by_role("link", name="Picture 3: Tandem")).to_be_focused()

@@ -5,7 +5,6 @@ import json
 from conftest import ROOT
 from harness.codes import app_code
 from playwright.sync_api import expect
-from shop.test_pages import AXE, violations, wait_until_loaded
 from shop.test_shop import button
 
 # A wheel on a transparent ground. It has no size of its own, like many exported logos.
@@ -32,20 +31,6 @@ def save(page):
 
 def open_tab(page, name):
     page.get_by_role("navigation", name="Your market").get_by_role("link", name=name).click()
-
-
-def assert_accessible(page):
-    """Runs axe-core in both schemes, and checks that nothing is wider than a small phone."""
-    wait_until_loaded(page)
-    if page.evaluate("!window.axe"):
-        page.evaluate(AXE)
-    for scheme in "dark", "light":
-        page.emulate_media(color_scheme=scheme)
-        assert violations(page) == "", f"{page.url} in the {scheme} scheme"
-    size = page.viewport_size
-    page.set_viewport_size({"width": 360, "height": 740})
-    assert page.evaluate("document.documentElement.scrollWidth") <= 360, page.url
-    page.set_viewport_size(size)
 
 
 def add_app_in_setup(page, click=lambda element: element.click(),

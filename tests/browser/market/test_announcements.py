@@ -4,11 +4,12 @@ import datetime
 from collections.abc import Callable, Iterator
 
 import pytest
+from accessibility import assert_accessible
 from harness.market import change_market
 from harness.node import Node
 from harness.sellers import BUSINESS, KINDS_ON, declare
 from harness.story import Market
-from market.owner_steps import assert_accessible, save
+from market.owner_steps import save
 from playwright.sync_api import Page, expect
 from shop.shop_steps import PHONE, button, field, heading, link
 

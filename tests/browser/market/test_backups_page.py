@@ -5,6 +5,7 @@ import shlex
 import subprocess
 from collections.abc import Callable
 
+from accessibility import assert_accessible
 from harness import s3
 from harness.codes import add_app
 from harness.machines import Machine
@@ -15,7 +16,6 @@ from harness.waiting import wait_until
 from playwright.sync_api import Page, expect
 from shop.test_shop import button
 
-from market.owner_steps import assert_accessible
 
 OPTIONS = {"providers.allow_private_addresses": True, "cluster.partitions": 2,
            "backup.interval_ms": 86_400_000}

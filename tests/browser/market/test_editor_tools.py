@@ -3,11 +3,12 @@
 from collections.abc import Callable, Iterator
 
 import pytest
+from accessibility import assert_accessible
 from harness.market import change_market, owner
 from harness.node import Node
 from harness.story import Market
 from harness.waiting import wait_until
-from market.owner_steps import LOGO, assert_accessible, open_tab, save, settings_of
+from market.owner_steps import LOGO, open_tab, save, settings_of
 from market.test_market_editors import add, choose, find
 from playwright.sync_api import Page, expect
 from shop.test_shop import button, field, fill, link

@@ -4,10 +4,11 @@ import json
 import re
 
 import pytest
+from accessibility import assert_accessible
 from harness.market import change_market, owner
 from harness.node import Node
 from harness.story import Market, euros
-from market.owner_steps import assert_accessible, open_tab, save, settings_of, texts_in
+from market.owner_steps import open_tab, save, settings_of, texts_in
 from playwright.sync_api import expect
 from shop.test_shop import button, field, fill, heading, link, wait_until_listed
 

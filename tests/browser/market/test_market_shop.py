@@ -4,6 +4,7 @@ import json
 import re
 
 import pytest
+from accessibility import assert_accessible
 from conftest import ROOT
 from harness.market import change_market, owner
 from harness.node import Node
@@ -11,7 +12,6 @@ from harness.story import Market, euros
 from harness.waiting import wait_until
 from playwright.sync_api import expect
 
-AXE = (ROOT / "web" / "node_modules" / "axe-core" / "axe.min.js").read_text(encoding="utf-8")
 MARKUP = "<img src=x onerror=alert(1)>"
 FEES = [{"payer": "seller", "percent_bp": 1000},
         {"payer": "buyer", "percent_bp": 500, "fixed": 70, "currency": "EUR"}]
@@ -62,19 +62,6 @@ def fact(page, name):
 
 def cards(page):
     return page.locator(".card h2")
-
-
-def assert_accessible(page):
-    expect(page.locator(".loading, .cards[aria-busy=true]")).to_have_count(0)
-    page.evaluate(AXE)
-    for scheme in "dark", "light":
-        page.emulate_media(color_scheme=scheme)
-        assert page.evaluate("""async () => (await axe.run()).violations.map(
-            ({id, nodes}) => `${id}: ${nodes.map((node) => node.target)}`)""") == []
-    size = page.viewport_size
-    page.set_viewport_size({"width": 360, "height": 740})
-    assert page.evaluate("document.documentElement.scrollWidth") <= 360
-    page.set_viewport_size(size)
 
 
 def test_an_empty_market_invites_sellers_and_leads_its_owner_to_the_settings(browse, node):

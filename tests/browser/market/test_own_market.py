@@ -4,12 +4,13 @@ import json
 import re
 
 import pytest
+from accessibility import assert_accessible
 from harness.codes import Mailbox
 from harness.market import change_market, owner, setup_link
 from harness.node import Node
 from harness.story import PASSWORD, Market, euros
 from harness.waiting import wait_until
-from market.owner_steps import LOGO, add_app_in_setup, assert_accessible, settings_of, texts_in
+from market.owner_steps import LOGO, add_app_in_setup, settings_of, texts_in
 from playwright.sync_api import expect
 from shop.test_shop import button, field, fill, heading, link
 
@@ -185,8 +186,9 @@ def painted():
         yield running, owner(running), Market(running.http, running.admin).seller().sell()
 
 
-@pytest.mark.parametrize("colour", ["#ffffff", "#000000", "#ffff00", "#ff0000", "#0000ff",
-                                    "#00ff00", "#00ffff", "#ff9ecb", "#777777", "#5b3a1a"])
+# Unadjusted, yellow is unreadable in the light scheme and blue in the dark one. These two show that
+# the pages use the derived palette; settings_test.cpp checks its contrast for 216 colours.
+@pytest.mark.parametrize("colour", ["#ffff00", "#0000ff"])
 def test_any_main_colour_is_accessible_in_both_schemes(painted, browse, colour):
     running, administrator, listing = painted
     change_market(running, colour=colour)

@@ -3,10 +3,12 @@
 import json
 
 import pytest
+from accessibility import assert_accessible
 from harness import pictures
 from harness.market import change_market, owner
 from harness.story import PASSWORD
-from market.owner_steps import LOGO, assert_accessible, open_tab, save, settings_of
+from market.owner_steps import LOGO, open_tab, save, settings_of
+from navigation import navigate
 from playwright.sync_api import expect
 from shop.test_shop import button, field, fill, heading, link, wait_until_listed
 
@@ -346,6 +348,6 @@ def viewer(node):
 @pytest.mark.parametrize("path", PATHS)
 def test_page_is_accessible(kept_tab, viewer, path, locale):
     page = kept_tab(viewer.email, PASSWORD, locale)
-    page.goto(f"/owner{path}")
+    navigate(page, f"/owner{path}")
     expect(page.locator(".owner-nav [aria-current]")).to_have_attribute("href", f"/owner{path}")
-    assert_accessible(page)
+    assert_accessible(page, checks_colours=locale == "en-GB")

@@ -1,8 +1,9 @@
 """Places, synonyms and the searches that found nothing, for the owner, a seller and a visitor."""
 
+from accessibility import assert_accessible
 from conftest import ROOT
 from harness.market import owner
-from market.owner_steps import assert_accessible, save, settings_of
+from market.owner_steps import save, settings_of
 from playwright.sync_api import expect
 from shop.test_shop import button, field, link
 

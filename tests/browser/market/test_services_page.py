@@ -3,11 +3,11 @@
 import pathlib
 from collections.abc import Callable
 
+from accessibility import assert_accessible
 from harness.codes import add_app
 from harness.mail_server import USER, MailServer
 from harness.market import owner
 from harness.node import Node
-from market.owner_steps import assert_accessible
 from playwright.sync_api import Page, expect
 from shop.test_shop import button, field
 

@@ -1,10 +1,11 @@
 """The link that a new node prints, and the first steps behind it."""
 
 import pytest
+from accessibility import assert_accessible
 from harness.market import setup_link
 from harness.node import Node
 from harness.story import PASSWORD, Market
-from market.owner_steps import LOGO, add_app_in_setup, assert_accessible, settings_of
+from market.owner_steps import LOGO, add_app_in_setup, settings_of
 from playwright.sync_api import expect
 from shop.test_shop import button, field, fill, heading, link
 

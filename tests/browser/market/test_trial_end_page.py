@@ -2,9 +2,10 @@
 
 from collections.abc import Callable
 
+from accessibility import assert_accessible
 from harness.codes import add_app
 from harness.story import Market
-from market.owner_steps import assert_accessible, save, settings_of
+from market.owner_steps import save, settings_of
 from market.test_market_editors import add
 from playwright.sync_api import Page, expect
 from shop.test_shop import button, heading, link

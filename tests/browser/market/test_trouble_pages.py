@@ -1,11 +1,11 @@
 """The banner about a trouble, its step in the checklist, and the mails of a trial."""
 
 import pytest
+from accessibility import assert_accessible
 from harness.backups import Backups
 from harness.market import owner
 from harness.node import Node
 from harness.waiting import wait_until
-from market.owner_steps import assert_accessible
 from playwright.sync_api import expect
 from shop.test_shop import button, field, heading, link
 

@@ -3,10 +3,11 @@
 from collections.abc import Callable
 from urllib.parse import urlsplit
 
+from accessibility import assert_accessible
 from harness.market import change_market
 from harness.node import Node
 from harness.story import PASSWORD, Market
-from market.owner_steps import assert_accessible, save
+from market.owner_steps import save
 from playwright.sync_api import Page, expect
 from shop.shop_steps import PHONE, button, field, heading, link
 

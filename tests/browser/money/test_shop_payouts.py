@@ -1,8 +1,8 @@
 """A seller's balance and payouts in a real browser."""
 
+from accessibility import violations
 from harness.payouts import choose_bank, earn, onboard, pay_out, wait_for
 from playwright.sync_api import expect
-from shop.test_pages import AXE, violations
 
 
 def test_a_seller_onboards_and_reviews_a_payout(market, browse):
@@ -23,7 +23,6 @@ def test_a_seller_onboards_and_reviews_a_payout(market, browse):
     page.get_by_text("Paid to your bank").click()
     expect(page.get_by_role("link", name="Blue bicycle")).to_be_visible()
     expect(balance).to_contain_text("Available€0.00")
-    page.evaluate(AXE)
     assert violations(page) == ""
 
     choose_bank(seller, "returns", "restricted")
@@ -43,7 +42,6 @@ def test_an_expired_link_is_renewed_and_a_closed_account_asks_for_the_country(ma
     expect(page.get_by_text("35,223")).to_be_visible()
     choose_bank(seller, "closed", "closed")
     expect(page.get_by_role("button", name="Country of your residence")).to_be_visible()
-    page.evaluate(AXE)
     assert violations(page) == ""
 
 

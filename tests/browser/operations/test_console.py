@@ -2,23 +2,18 @@
 
 import re
 
+from accessibility import violations
 from harness.cluster import Cluster
 from harness.node import Node
 from harness.story import Market
 from harness.waiting import wait_until
 from operations.test_admin import TOKEN, ProtectedNode
 from playwright.sync_api import expect
-from shop.test_pages import AXE, violations
 from shop.test_shop import button, link
 
 
 def region(page, name):
     return page.get_by_role("region", name=name, exact=True)
-
-
-def assert_accessible(page):
-    page.evaluate(AXE)
-    assert violations(page) == ""
 
 
 def test_operator_signs_in_finds_an_account_and_is_sent_to_the_shop_for_disputes(browse):
@@ -63,7 +58,7 @@ def test_operator_adds_and_drains_nodes_and_sees_one_die(browse):
         rate = region(page, "Requests per second")
         wait_until(lambda: visitor.get("/v1/categories").expect(200)
                    and re.search("[1-9]", rate.inner_text()), "another node's requests show")
-        assert_accessible(page)
+        assert violations(page) == ""
         page.get_by_label("Load of").select_option(cluster[0].name)
         assert not re.search("[1-9]", rate.inner_text())
 
@@ -102,7 +97,7 @@ def test_operator_follows_an_order_and_refunds_it_in_the_sandbox(browse, market)
     link(page, "order: placed").click()
     expect(region(page, "State")).to_contain_text(re.compile("after event.*Blue bicycle", re.S))
     expect(region(page, "State")).not_to_contain_text("DHL")
-    assert_accessible(page)
+    assert violations(page) == ""
     link(page, "checkout: payment captured").click()
     expect(page.get_by_role("heading", name=checkout["id"])).to_be_visible()
 
@@ -118,4 +113,4 @@ def test_operator_kills_an_actor_and_sees_it_recover(browse):
         page.goto(f"http://{node.admin}/console#entities/{listing['id']}")
         button(page, "Kill the actor").click()
         expect(region(page, "Fault")).to_contain_text("A new actor answered at version 2")
-        assert_accessible(page)
+        assert violations(page) == ""

@@ -4,10 +4,11 @@ import re
 import subprocess
 
 import pytest
+from accessibility import assert_accessible
 from harness.node import ROOT, binary
+from navigation import wait_until_loaded
 from operations.test_admin import TOKEN, ProtectedNode
 from playwright.sync_api import expect
-from shop.test_pages import AXE, COLOUR_RULES, violations, wait_until_loaded
 from shop.test_shop import button, link
 
 
@@ -64,12 +65,8 @@ def test_search_knows_the_words_of_a_founder(reader):
 
 def test_page_is_accessible_and_fits_a_phone(reader):
     reader.goto("/manual/operate/backup.html")
-    reader.evaluate(AXE)
-    assert violations(reader) == ""
-    reader.emulate_media(color_scheme="dark")
-    assert violations(reader, runOnly=COLOUR_RULES) == ""
+    assert_accessible(reader, widths=(320,))
     reader.set_viewport_size({"width": 320, "height": 640})
-    assert reader.evaluate("document.documentElement.scrollWidth") == 320
     link(reader, "Contents").click()
     expect(link(reader, "Own a market")).to_be_in_viewport()
 

@@ -1,17 +1,18 @@
 """Every page of the shop, filled with the demo's data: accessible, and usable on a phone."""
 
-import functools
 import os
 import statistics
 import subprocess
 import time
 
-import demo
 import pytest
+from accessibility import assert_accessible
 from conftest import ROOT, open_context
+from demo.shop import PASSWORD
+from demo.stock import COUPON, fill
 from harness.client import Client
 from harness.story import CARD, bicycle, euros
-from playwright.sync_api import Page, expect
+from navigation import navigate, wait_until_loaded
 from shop.shop_steps import PHONE, whole_cards_on_screen
 
 # The pages by name: who looks at them, and their address. The words in
@@ -94,16 +95,13 @@ PAGES = {
     "sell_listing": ("aino", "/sell/{listing}"),
     "sales": ("aino", "/orders?role=seller"),
 }
-# The dark scheme changes only colours, and only these rules of axe-core look at them.
-COLOUR_RULES = ["color-contrast", "link-in-text-block"]
 LANGUAGES = {"en": "en-GB", "de": "de-DE"}
 JAVASCRIPT_BYTES_MAX = 150_000
-AXE = (ROOT / "web" / "node_modules" / "axe-core" / "axe.min.js").read_text(encoding="utf-8")
 
 
 def sign_in(node, name):
     """Returns a client of the API for a person of the demo."""
-    login = {"email": f"{name}@demo.example", "password": demo.PASSWORD}
+    login = {"email": f"{name}@demo.example", "password": PASSWORD}
     session = Client(node.http).post("/v1/auth/login", login).expect(200)
     return Client(node.http, session["access_token"]), session["user"]["id"]
 
@@ -140,13 +138,13 @@ def open_dispute(buyer, seller):
 
 def add_coupon(buyer):
     cart = buyer.post("/v1/carts", {}).expect(200, 201)
-    buyer.post(f"/v1/carts/{cart['id']}/coupons/{demo.COUPON['code']}", {}).expect(200)
+    buyer.post(f"/v1/carts/{cart['id']}/coupons/{COUPON['code']}", {}).expect(200)
 
 
 @pytest.fixture(scope="module")
 def ids(node):
     """Fills the shop and returns the ids in the addresses of PAGES."""
-    demo.fill(node.http, node.admin)
+    fill(node.http, node.admin)
     mara, _ = sign_in(node, "mara")
     aino, aino_id = sign_in(node, "aino")
     listings = {one["title"]: one["id"] for one in aino.get_all("/v1/me/listings")}
@@ -174,49 +172,22 @@ def ids(node):
     }
 
 
-def wait_until_loaded(page):
-    expect(page.get_by_role("heading", level=1)).to_be_visible()
-    expect(page.locator("[data-served], .loading, .spinner, .progress:not([hidden])")
-           ).to_have_count(0)
-
-
-@functools.cache
-def provide_axe(page: Page) -> None:
-    """Gives the tab's later pages `loadAxe()`, so that axe-core is sent and compiled only once."""
-    page.add_init_script(f"window.loadAxe = () => {{{AXE}\n}}")
-
-
-def violations(page, **options):
-    """Returns what axe-core finds, a line for each rule with the elements that break it."""
-    found = page.evaluate("""async (options) => (await axe.run(document, options))
-        .violations.map(({id, help, nodes}) =>
-            `${id}: ${help}: ${nodes.map((node) => node.target.join(' ')).join(', ')}`)""",
-                          {"resultTypes": ["violations"]} | options)
-    return "\n".join(found)
-
-
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("name", PAGES)
 def test_page_is_accessible(kept_tab, ids, name, language):
     person, path = PAGES[name]
-    page = kept_tab(person and f"{person}@demo.example", demo.PASSWORD, LANGUAGES[language])
-    provide_axe(page)
-    page.goto(path.format(**ids))
-    wait_until_loaded(page)
+    page = kept_tab(person and f"{person}@demo.example", PASSWORD, LANGUAGES[language])
+    if person is None or name == "terms":  # the server writes public pages
+        page.goto(path.format(**ids))
+    else:
+        navigate(page, path.format(**ids))
+    assert_accessible(page, checks_colours=language == "en", widths=(768, 360))
     assert page.evaluate("document.documentElement.lang") == language
-
-    page.evaluate("loadAxe()")
-    assert violations(page) == ""
-    page.emulate_media(color_scheme="dark")
-    assert violations(page, runOnly=COLOUR_RULES) == ""
-    for width in 768, 360:
-        page.set_viewport_size({"width": width, "height": 740})
-        assert page.evaluate("document.documentElement.scrollWidth") <= width
 
 
 @pytest.mark.parametrize("name", ["browse", "search"])
 def test_a_phone_shows_two_whole_listings_at_once(kept_tab, ids, name):
-    page = kept_tab(None, demo.PASSWORD, LANGUAGES["de"])
+    page = kept_tab(None, PASSWORD, LANGUAGES["de"])
     page.set_viewport_size(PHONE["viewport"])
     page.goto(PAGES[name][1])
     wait_until_loaded(page)

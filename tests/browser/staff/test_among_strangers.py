@@ -4,6 +4,7 @@ import itertools
 import re
 
 import pytest
+from accessibility import assert_accessible
 from conftest import open_context
 from harness import pictures
 from harness.client import Client
@@ -12,7 +13,7 @@ from harness.node import TEST_OPTIONS, Node
 from harness.sellers import declare
 from harness.story import PASSWORD, euros
 from harness.waiting import wait_until
-from market.owner_steps import add_app_in_setup, assert_accessible
+from market.owner_steps import add_app_in_setup
 from playwright.sync_api import expect
 from shop.shop_steps import PHONE, button, field, fill, heading, link
 

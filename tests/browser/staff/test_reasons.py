@@ -1,11 +1,11 @@
 """Notices of visitors, statements of reasons, bans, and the page about ranking."""
 
 import pytest
+from accessibility import assert_accessible
 from harness.market import change_market
 from harness.node import Node
 from harness.visitors import link_in, mail_of_type
 from harness.waiting import wait_until
-from market.owner_steps import assert_accessible
 from playwright.sync_api import expect
 from shop.shop_steps import PHONE, button, field, fill, heading, link, sign_in
 

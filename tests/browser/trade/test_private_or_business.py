@@ -1,10 +1,11 @@
 """From the owner's preset for the EU to a buyer's withdrawal."""
 
 import pytest
+from accessibility import assert_accessible
 from harness.codes import Mailbox
 from harness.market import change_market
 from harness.sellers import BUSINESS, KINDS_ON, SAFETY, declare
-from market.owner_steps import assert_accessible, save, settings_of
+from market.owner_steps import save, settings_of
 from playwright.sync_api import expect
 from shop.shop_steps import PHONE, button, field, fill, heading, link
 from shop.test_take_over import APPENDED, SHOWN, open_without_scripts

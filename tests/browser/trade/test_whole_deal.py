@@ -9,9 +9,9 @@ import pathlib
 from conftest import ROOT
 from harness.parcels import RECIPIENT, SENDER
 from harness.story import euros
+from navigation import wait_until_loaded
 from playwright.sync_api import expect
 from shop.shop_steps import PHONE, button, field, fill, heading, link, stored_photos
-from shop.test_pages import wait_until_loaded
 from shop.test_shop import wait_until_listed
 
 IN_GERMANY = PHONE | {"timezone_id": "Europe/Berlin"}
