@@ -21,10 +21,12 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "process"))
 
 from harness import books, releases
 from harness.document import Document
-from harness.node import ROOT, Node
+from harness.fake_stripe import FakeStripe
+from harness.node import NO_SERVICES, ROOT, Node
 from harness.receiver import Receiver
 from harness.releases import OPERATOR, VISITOR
 from harness.shims import ShiftedClock
+from stored_format8 import StoredFormat8
 from stored_market import INVOICED_DAY, StoredMarket
 
 HOUR_S = 3600
@@ -34,16 +36,18 @@ KIT_EXAMPLE = "tests/simulation/example"
 # No token or reservation expires during a test, and the gate opens only on request.
 OPTIONS = {"cluster.partitions": 4, "cluster.format_delay_ms": 0, "auth.access_ms": DAY_MS,
            "checkout.reservation_ms": DAY_MS, "providers.allow_private_addresses": True,
-           "messaging.site_url": "https://market.example"}
+           "messaging.site_url": "https://market.example",
+           "stripe.url": NO_SERVICES["RESALEHUB_STRIPE_URL"]}
 
 # Routes about the process or the cluster, streams, exports that contain their own time or repeat a
-# list, the program's own texts and presets, mail, which is rendered when it is read, and the
-# carrier's checks.
+# list, the program's own texts and presets, mail, which is rendered when it is read, the
+# carrier's checks, and the connections and the trial's end, which need a key that no backup has.
 NOT_OF_THE_MARKET = re.compile(
     r"/(healthz|readyz|metrics|console|assets/.*|\.well-known/.*)"
     r"|/admin/(entities|format|index|load|moves|nodes|partitions|purge|verify|where)\b.*"
     r"|/admin/(resizing|restore)|(/v1)?/admin/overview/progress|/v1/admin/exports/.*"
-    r"|/v1/admin/market/(checklist|presets)|/v1/market/texts/.*"
+    r"|/admin/(fault|log|replicas)|/v1/challenge|/v1/search/categories|/manual.*"
+    r"|/v1/admin/market/(backups|checklist|connections|presets|trial.*)|/v1/market/texts/.*"
     r"|/v1/(openapi.json|asyncapi.json|event-types|events/stream|ws|me/export)|/problems.*"
     r"|/sandbox/outbox/.*|/v1/checkouts/.*/parcels/.*")
 QUERIES = {"/v1/orders": ["?role=buyer", "?role=seller"],
@@ -52,14 +56,14 @@ QUERIES = {"/v1/orders": ["?role=buyer", "?role=seller"],
            "/v1/search/suggest": ["?q=renn"], "/v1/messages": ["?q=frame"],
            "/admin/events": [f"?partition={one}" for one in range(OPTIONS["cluster.partitions"])]}
 # Values of the path variables that are not ids, and the kinds of ids by the word before them.
-NAMES = {"legal": ["terms"], "consumers": ["warehouse"], "api-keys": ["2"], "pages": ["about"],
+NAMES = {"legal": ["terms"], "consumers": ["warehouse"], "pages": ["about"],
          "revisions": ["1", "4"]}
 PREFIXES = {"approvals": "apr", "cases": "case", "disputes": "dsp", "orders": "ord", "users": "usr",
             "campaigns": "cmp", "carts": "crt", "checkouts": "chk", "jobs": "job", "media": "pic",
             "listings": "lst", "offers": "off", "order-groups": "grp", "payments": "pay",
             "payouts": "pout", "refunds": "rfd", "reviews": "rev", "rooms": "room",
             "support-tickets": "tkt", "webhook-endpoints": "whk", "shipments": "shp",
-            "restrictions": "rst"}
+            "restrictions": "rst", "extras": "ext", "members": "usr"}
 
 
 def base32(number, length):
@@ -116,11 +120,12 @@ def due_time(timer):
     return datetime.datetime.fromisoformat(timer["due"]).timestamp()
 
 
-def record(node):
+def record(node, stripe):
     """Fills the node, backs it up and stops it. Returns the recordings by name."""
     with Receiver() as receiver:
         stored_market = StoredMarket(node, receiver)
-        market, paths = stored_market.description(), stored_market.paths()
+        format_8 = StoredFormat8(stored_market, stripe)
+        market, paths = stored_market.description(), stored_market.paths() | format_8.paths
         books.verify(node.admin)
     # Let the short timers fire, such as those of reminders, so that none fires during a test. Some
     # of them set a second one.
@@ -141,6 +146,8 @@ def record(node):
     named = re.findall(r"\b(?:rfd|grp)_\w{29}",
                        json.dumps(read_responses(clients, documents, ids, paths)))
     responses = read_responses(clients, documents, sorted({*ids, *named}), paths)
+    signed_at = node.clock.now()
+    format_8.add_signed_tokens()
     books.verify(node.admin)
     entities = {one: releases.read_entity(clients[OPERATOR], one) for one in stored_ids(node)}
     releases.output_of("backup", "create", "--admin", node.admin,
@@ -150,11 +157,16 @@ def record(node):
                  "commands": releases.read_commands()}
     market["data_format"] = clients[OPERATOR].get("/admin/format").expect(200)["data_format"]
     assert node.stop() == 0, node.log_tail()
-    market |= {"options": OPTIONS, "stopped_at": int(node.clock.now())}
+    market |= {"options": OPTIONS, "stopped_at": int(node.clock.now()),
+               "format_8": format_8.open_work}
+    assert market["stopped_at"] < signed_at + 120, (
+        "The upload address could expire during a test. Record again.")
     for entity, stored in entities.items():
         # An entity can still list a timer that has fired without an event. `verify` has shown that
         # no timer is overdue.
         stored["timers"] = [one for one in stored["timers"] if due_time(one) > restarted_at]
+        if entity == format_8.open_work["upload"]["upload_id"]:
+            continue  # its timer fires only after its address has expired
         for timer in stored["timers"]:
             assert due_time(timer) > market["stopped_at"] + HOUR_S, (
                 f"The timer {timer} of {entity} could fire during a test. Record again.")
@@ -192,10 +204,12 @@ def main():
     arguments = parser.parse_args()
     os.environ["RESALEHUB_BINARY"] = str(arguments.program.resolve())
     target = releases.FOLDER / f"{arguments.name}.tar.xz"
-    options = OPTIONS | ShiftedClock.TRUSTED | {"backup.secret": releases.BACKUP_SECRET}
-    with ShiftedClock(INVOICED_DAY) as clock, Node(options, clock=clock) as node:
+    options = OPTIONS | ShiftedClock.TRUSTED | {"backup.secret": releases.BACKUP_SECRET,
+                                                "trouble.interval_ms": 500}
+    with (ShiftedClock(INVOICED_DAY) as clock, FakeStripe() as stripe,
+          Node(options | {"stripe.url": stripe.url}, clock=clock) as node):
         copy_kit_example(arguments.name, node.directory / "kit")
-        recordings = record(node)
+        recordings = record(node, stripe)
         write_archive(target, node.directory, recordings)
     size = target.stat().st_size
     print(f"{target.name}: {size} bytes, {len(recordings['entities'])} entities, "

@@ -1,6 +1,6 @@
-"""Fills a node with the market that record.py stores: every kind of entity that the API can create
-with the sandboxes, and orders in many states. The market trades in three months of the node's
-clock, so that one month has invoices and the next one can still get them."""
+"""Fills a node with the market that record.py stores: every kind of entity up to data format 7
+that the API can create with the sandboxes, and orders in many states. The market trades in three
+months of the node's clock, so that one month has invoices and the next one can still get them."""
 
 from harness import advertising, books, codes, market_files, parcels, payouts, pictures, sellers
 from harness.invoices import INVOICES
@@ -99,6 +99,7 @@ class StoredMarket:
             "/v1/pickup-points": ["country=DE&postal_code=10119&city=Berlin"]}
         return {route: [f"{route}?{query}" for query in some]
                 for route, some in queries.items()} | {
+            "/v1/api-keys/{id}": [f"/v1/api-keys/{self.api_key['id']}"],
             "/v1/notices/{id}": [self.notice_path],
             "/v1/market/pictures/{hash}": [f"/v1/market/pictures/{logo}"],
             "/admin/market/pictures/{hash}": [f"/admin/market/pictures/{logo}"],

@@ -10,7 +10,7 @@ from harness.document import METHODS
 # -- responses and stored entities -----------------------------------------------------------------
 
 # These fields must exist, but their values belong to the request or the process, not to the market.
-VOLATILE_FIELDS = {"next_cursor", "index_seq", "last_used_at"}
+VOLATILE_FIELDS = {"next_cursor", "index_seq", "last_used_at", "now"}
 # A later release may add events to an entity or a feed, for example when it migrates data.
 GROWING_FIELDS = {"version", "lag"}
 

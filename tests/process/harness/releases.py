@@ -10,6 +10,7 @@ import tarfile
 from harness.client import Client
 from harness.node import ROOT, run_program
 from harness.shims import ShiftedClock
+from harness.story import Person
 from harness.waiting import wait_until
 
 FOLDER = ROOT / "tests" / "releases"
@@ -158,6 +159,16 @@ def read_event_types(node):
 
 
 # -- the market ------------------------------------------------------------------------------------
+
+
+class ReturningPerson(Person):
+    """A user of the stored market, who signs in with the stored password."""
+
+    def __init__(self, market, stored):
+        self.market, self.email = market, stored["email"]
+        session, self.api = self.log_in()
+        self.use_session(session)
+        assert self.id == stored["session"]["user"]["id"]
 
 
 def clients_of(node, tokens):

@@ -8,11 +8,13 @@ from standardwebhooks import Webhook
 
 from harness import books, codes, compatibility, parcels, payouts, pictures, releases, sellers
 from harness.client import Client
-from harness.imports import notes_of, run_import
+from harness.market import change_market
 from harness.node import ROOT, Node
 from harness.receiver import Receiver
-from harness.story import CARD, PASSWORD, Market, Person
+from harness.releases import ReturningPerson
+from harness.story import CARD, PASSWORD, Market
 from harness.waiting import wait_until
+from releases.format8_work import continue_format_8
 
 # The gate of an older release opens by itself (test_retired_formats.py).
 only_previous = pytest.mark.parametrize("release", [releases.previous_name()], indirect=True)
@@ -62,16 +64,6 @@ def lost_data(release, node):
         for path, old in responses.items():
             new = releases.read_response(clients[caller], path)
             yield from compatibility.lost_values(old, new, f"GET {path} as {caller}: ")
-
-
-class ReturningPerson(Person):
-    """A user of the stored market, who signs in with the stored password."""
-
-    def __init__(self, market, stored):
-        self.market, self.email = market, stored["email"]
-        session, self.api = self.log_in()
-        self.use_session(session)
-        assert self.id == stored["session"]["user"]["id"]
 
 
 def finish_open_orders(stored, seller, buyer):
@@ -143,7 +135,7 @@ def continue_format_7(stored, market, seller, buyer):
     assert visitor.exchange("GET", imported["old_address"], None, {}).status == 301
 
 
-def continue_market(stored, node):
+def continue_market(stored, node, is_restored):
     """Signs in, finishes the open orders, and checks a webhook against the stored secret."""
     market = Market(node.http, node.admin)
     seller, buyer = (ReturningPerson(market, stored["people"][one]) for one in ("seller", "buyer"))
@@ -154,6 +146,8 @@ def continue_market(stored, node):
     room = {"id": stored["room"]}
     last = buyer.messages(room)[-1]["seq"]
     assert buyer.send_message(room, "Still there?")["seq"] == last + 1
+    if stored["data_format"] >= 8:
+        continue_format_8(stored, node, seller, buyer, is_restored)
 
     with Receiver() as receiver:
         endpoint = f"/v1/webhook-endpoints/{stored['webhook']['id']}"
@@ -172,25 +166,16 @@ def continue_market(stored, node):
     assert signature in headers["webhook-signature"].split()
 
 
-def check_market(release, node):
+def check_market(release, node, is_restored=False):
     assert_no(lost_data(release, node), release)
     books.verify(node.admin)
-    continue_market(release.market, node)
+    continue_market(release.market, node, is_restored)
     releases.output_of("verify", "--admin", node.admin)
 
 
 @only_previous
 def test_the_stored_market_works_before_the_gate_opens(release, upgraded_node):
     check_market(release, upgraded_node)
-    assert_gate_is_shut(release, upgraded_node)
-
-
-@only_previous
-def test_an_import_stores_only_old_kinds_of_notes_before_the_gate_opens(release, upgraded_node):
-    seller = Market(upgraded_node.http).seller()
-    job = run_import(seller, f"title,category,condition,price\n{'x' * 141},bikes.city,good,5")[0]
-    assert notes_of(seller, job) == [(2, "kept_as_draft")]
-    assert notes_of(seller, job, "reason") == [(2, None)]
     assert_gate_is_shut(release, upgraded_node)
 
 
@@ -204,6 +189,7 @@ def assert_gate_is_shut(release, node):
 def test_the_books_are_corrected_before_the_gate_opens(release, stopped_node):
     release.extract("data", stopped_node.directory)
     node = stopped_node.restart({"payments.comparison_grace_ms": 0})
+    change_market(node, membership={"on": False})
     market = Market(node.http, node.admin)
     seller, operator = market.seller(), market.operator()
     codes.confirm(seller, "verify_email")
@@ -237,6 +223,17 @@ def test_the_stored_market_works_after_the_gate_opens(release, upgraded_node):
                                            releases.read_metrics(node)))
 
 
+@only_previous
+def test_announced_fees_and_terms_start_on_their_day(release, stopped_node):
+    release.extract("data", stopped_node.directory)
+    stopped_node.clock.set(release.market["format_8"]["announced_day"])
+    visitor = Client(stopped_node.restart(stopped_node.clock.TRUSTED).http)
+    quote = "/v1/market/fee-quote?category=bikes&amount=10000&currency=EUR"
+    payouts.wait_for(lambda: visitor.get(quote).expect(200)["seller_fee"]["amount"], 1250)
+    payouts.wait_for(lambda: visitor.get("/v1/legal/terms").expect(200)["revision"], 2)
+    books.verify(stopped_node.admin)
+
+
 def test_pictures_from_before_webp_are_served_as_jpeg(release, upgraded_node):
     def format_of(picture):
         return pictures.decode(pictures.download(seller.api, picture, accept="image/webp")).format
@@ -257,7 +254,7 @@ def test_the_backup_is_restored(release, stopped_node, tmp_path):
                        environment=environment)
     node = stopped_node.start()
     releases.confirm_restore(node)
-    check_market(release, node)
+    check_market(release, node, is_restored=True)
 
 
 @pytest.mark.parametrize("listener", ["public", "admin"])

@@ -14,16 +14,23 @@ import pytest
 from harness import books, releases
 from harness.node import Node, free_port
 from harness.operating import metric, run_with_options
+from harness.releases import ReturningPerson
 from harness.story import Market
 from harness.waiting import TIMEOUT_FACTOR, wait_until
-from releases.test_compatibility import ReturningPerson
 
-RETIRED_FORMAT = 6
+each_retired_release = pytest.mark.parametrize(
+    "release", [one for one in releases.names() if one != releases.previous_name()], indirect=True)
 
 
 @pytest.fixture(scope="module")
-def release():
-    return releases.Release(releases.CLUSTER_RELEASE)
+def release(request):
+    """The release of the recorded cluster, unless the test names others."""
+    return releases.Release(getattr(request, "param", releases.CLUSTER_RELEASE))
+
+
+@pytest.fixture
+def retired_format(release):
+    return release.market["data_format"]
 
 
 @pytest.fixture
@@ -68,10 +75,10 @@ def log_events(node, name):
     return [row for row in rows if row["event"] == name]
 
 
-def assert_gates_were_passed_once(node, newest):
+def assert_gates_were_passed_once(node, retired_format, newest):
     [event] = log_events(node, "format_gates_passed")
-    assert (event["from"], event["to"]) == (RETIRED_FORMAT, newest)
-    line = f"resalehub upgraded its data from format {RETIRED_FORMAT} to {newest}; "
+    assert (event["from"], event["to"]) == (retired_format, newest)
+    line = f"resalehub upgraded its data from format {retired_format} to {newest}; "
     assert node.log_text().count(line) == 1
     assert identity_of(node)["format"] == newest
 
@@ -117,22 +124,25 @@ def imitate_older_program(node, number):
             thread.join()
 
 
-def test_a_stored_market_passes_the_gates_at_its_start_and_says_so(release, make_node):
+@each_retired_release
+def test_a_stored_market_passes_the_gates_at_its_start_and_says_so(
+        release, retired_format, make_node):
     node = make_node({"cluster.format_delay_ms": None})
     release.extract("data", node.directory)
-    warning = f"warning  data format {RETIRED_FORMAT}"
+    warning = f"warning  data format {retired_format}"
     printed = run_with_options(node, "doctor")[1]
     assert warning in printed and "older versions cannot open it afterwards" in printed
-    assert identity_of(node)["format"] == RETIRED_FORMAT
+    assert identity_of(node)["format"] == retired_format
 
     newest = releases.wait_for_open_gate(node.start())
     assert node.stop() == 0
     printed = run_with_options(node, "doctor")[1]
     assert f"data format {newest}" in printed and "warning  data format" not in printed
     assert releases.format_status(node.restart())["data_format"] == newest
-    assert_gates_were_passed_once(node, newest)
+    assert_gates_were_passed_once(node, retired_format, newest)
 
 
+@each_retired_release
 @pytest.mark.parametrize("listener", ["http", "admin"])
 def test_a_start_that_cannot_listen_keeps_the_format(release, make_node, listener):
     node = make_node()
@@ -145,14 +155,14 @@ def test_a_start_that_cannot_listen_keeps_the_format(release, make_node, listene
     assert identity_of(node) == identity
 
 
-def test_a_stopped_cluster_starts_and_opens_its_gate(release, stopped_cluster):
+def test_a_stopped_cluster_starts_and_opens_its_gate(release, retired_format, stopped_cluster):
     for node in stopped_cluster:
         node.launch()
     for node in stopped_cluster:
         wait_until(lambda node=node: node.responds("/readyz"), "the node gets ready", 30,
                    show=node.log_tail)
     for node in stopped_cluster:
-        assert_gates_were_passed_once(node, releases.wait_for_open_gate(node))
+        assert_gates_were_passed_once(node, retired_format, releases.wait_for_open_gate(node))
     seller, buyer = (ReturningPerson(Market(node.http), release.market["people"][role])
                      for node, role in zip(stopped_cluster[1:], ("seller", "buyer"), strict=True))
     order = seller.ship(buyer.pay({"id": release.market["reserved_checkout"]}))
@@ -160,13 +170,14 @@ def test_a_stopped_cluster_starts_and_opens_its_gate(release, stopped_cluster):
     books.verify(stopped_cluster[0].admin)
 
 
-def test_a_node_beside_an_older_peer_ends_with_advice_and_keeps_its_format(stopped_cluster):
+def test_a_node_beside_an_older_peer_ends_with_advice_and_keeps_its_format(
+        retired_format, stopped_cluster):
     node, _, older = stopped_cluster
     identity = identity_of(node)
     with imitate_older_program(older, 3):
         assert node.launch().wait() == 2
     printed = node.log_text()
-    assert f"has data format {RETIRED_FORMAT}, and n3 runs an older version" in printed
+    assert f"has data format {retired_format}, and n3 runs an older version" in printed
     assert "stop all nodes" in printed and "upgrade one version at a time" in printed
     assert identity_of(node) == identity
     assert log_events(node, "format_gates_passed") == []

@@ -6,14 +6,14 @@ import os
 
 import pytest
 
-from harness import books, document, releases
+from harness import books, document, pictures, releases
 from harness.chat_load import Background, ChatLoad
 from harness.client import Client, fresh_key
 from harness.cluster import Cluster
 from harness.cluster_client import ClusterClient
 from harness.load import LONG_TOKENS, Load
 from harness.node import ROOT, Node, binary, free_port, run_program
-from harness.story import CARD, PASSWORD, Market, bicycle
+from harness.story import CARD, PASSWORD, Market, RetryingMarket, bicycle
 from harness.waiting import wait_until
 from operations.test_backup import OPTIONS, Backups
 
@@ -112,6 +112,15 @@ def under_load(cluster, figure):
     assert sorted(one["id"] for one in trader.person.orders("seller")) == sorted(trader.orders)
 
 
+def upload_across(issuer, receiver):
+    """Sends a picture to `receiver`, at an upload address that `issuer` has signed."""
+    seller = RetryingMarket(issuer.http).seller()
+    file = pictures.encode(pictures.photograph(size=(240, 160)))
+    started = pictures.start_upload(seller, file)
+    pictures.send_file(receiver.http, started, file).expect(200)
+    pictures.complete(seller, started).expect(200)
+
+
 def test_a_rolling_upgrade_and_its_rollback_lose_no_request(previous, figure):
     with Cluster(3, LONG_TOKENS, partitions=6, program=previous) as cluster:
         cluster.wait_until_fully_replicated()
@@ -121,6 +130,8 @@ def test_a_rolling_upgrade_and_its_rollback_lose_no_request(previous, figure):
             _, new = formats_of(cluster[0])
             assert new > old, "these tests need a previous version with an older data format"
             assert "n3 is unreachable or runs an older" in ctl_format(cluster[0], "--open")[2]
+            upload_across(cluster[0], cluster[2])
+            upload_across(cluster[2], cluster[0])
             install(binary(), cluster[2:])
             assert f"format {old}: the gate to format {new} is shut" in ctl_format(cluster[0])[1]
             install(previous, cluster[::-1])
