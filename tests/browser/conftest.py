@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import expect, sync_playwright
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(ROOT / "tests" / "process"), str(ROOT / "deploy"), str(ROOT)]
+sys.path += [str(ROOT / "tests" / "process"), str(ROOT)]
 
 import surroundings  # noqa: E402
 from harness import books  # noqa: E402

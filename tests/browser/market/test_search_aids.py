@@ -7,7 +7,7 @@ from market.owner_steps import save, settings_of
 from playwright.sync_api import expect
 from shop.test_shop import button, field, link
 
-PLACES = ROOT / "deploy" / "demo" / "places.tsv"
+PLACES = ROOT / "demo" / "content" / "places.tsv"
 
 
 def town_field(page):
