@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(resalehub VERSION 0.4.0 LANGUAGES CXX)
+project(resalehub VERSION 0.5.0 LANGUAGES CXX)
 
 # -- compiler and linker ------------------------------------------------------------------------------
 set(CMAKE_CXX_STANDARD 20)

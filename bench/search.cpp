@@ -173,7 +173,6 @@ class searched_node {
  private:
   std::string respond(const search::criteria& criteria) {
     const search::request wanted{.criteria = criteria,
-                                 .reads_views = true,
                                  .counted_fields = search::fields_to_count(criteria, *settings_)};
     const auto read = [&](auto, const listing_id& id) {
       return unpack_trusted<search::document>(rows_.at(id));

@@ -122,7 +122,7 @@ std::optional<std::string> next_month_to_close(const state& s) {
 }
 
 void add_ended_months(step& d) {
-  if (d.ctx.format >= 8 && !d.s.upgraded_at) d.add(upgrade_noticed{d.ctx.now});
+  if (!d.s.upgraded_at) d.add(upgrade_noticed{d.ctx.now});
   const auto month = month_of(d.ctx.now);
   d.has_noticed_end = d.s.is_on && d.s.open_month < month;
   if (d.has_noticed_end) d.add(months_added{.from = d.s.open_month, .until = month});

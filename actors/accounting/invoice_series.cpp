@@ -105,7 +105,7 @@ void fit_to_earlier_documents(accounting::taxed_amount& amount, const state& s,
 /// Makes one document for each month of supply and currency.
 issued make_documents(const state& s, const user::customer& customer, const context& ctx) {
   issued e;
-  if (ctx.format >= 8) e.adds_up = true;
+  e.adds_up = true;
   auto& made = e.documents;
   for (const auto& charge : s.pending->charges) {
     if (made.empty() || made.back().supplied_in != charge.supplied_in ||
@@ -114,7 +114,7 @@ issued make_documents(const state& s, const user::customer& customer, const cont
           start_document(s, charge, s.documents.size() + made.size() + 1, customer, ctx.now));
     auto& one = made.back();
     auto amount = accounting::split_vat({charge.amount, charge.currency}, one.vat_bp);
-    if (e.adds_up) fit_to_earlier_documents(amount, s, charge);
+    fit_to_earlier_documents(amount, s, charge);
     one.lines.push_back({.fee = charge.fee, .count = charge.count, .amount = amount});
     accounting::add_amount(one.total, amount);
     one.kind = one.total.gross.amount < 0 ? accounting::invoice_kind::credit_note

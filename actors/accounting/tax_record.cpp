@@ -137,7 +137,7 @@ void end_hold(draft& d) {
 decision<event> follow_up(draft d) {
   const auto& s = d.s;
   const auto now = d.ctx.now;
-  if (s.phase == phase::closed || (has_data(s) && d.ctx.format < 8)) return std::move(d.made);
+  if (s.phase == phase::closed) return std::move(d.made);
   const auto& rating = s.latest.rating;
   const auto this_year = yearly_sales::year_of(now);
   bool is_reportable = false;
@@ -192,8 +192,8 @@ result<decision<event>> handle(const state& s, const provide& c, const context& 
   end_hold(d);
   provided e{.seller = seller,
              .tax_data = c.tax_data,
-             .is_outside_eu = member_states_of(c.tax_data).empty()};
-  if (ctx.format >= 8) e.year = yearly_sales::year_of(ctx.now);
+             .is_outside_eu = member_states_of(c.tax_data).empty(),
+             .year = yearly_sales::year_of(ctx.now)};
   if (s.tax_data.unmarked() != c.tax_data || s.provided_in != e.year) d.add(std::move(e));
   return std::move(d.made);
 }

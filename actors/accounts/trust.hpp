@@ -7,9 +7,6 @@
 
 namespace resalehub {
 
-/// The data format that added the warnings, holds and limits among strangers.
-inline constexpr std::uint32_t strangers_format = 8;
-
 /// An account earns one mark each for its age, a verified e-mail address and a completed order.
 enum class trust_level {
   newcomer,  ///< has at most one mark, or is less than a day old
@@ -28,7 +25,7 @@ inline std::int64_t scale_limit(std::int64_t of_newcomer, trust_level level) {
 
 /// Sent by a completed order to its buyer and its seller. The reply is empty.
 struct note_completed_order {
-  static constexpr std::uint32_t since_format = strangers_format;
+  static constexpr std::uint32_t since_format = 8;
 };
 
 }  // namespace resalehub

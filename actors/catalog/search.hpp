@@ -110,8 +110,7 @@ struct request {
   bool with_json = true;                           ///< fill the `view` of each hit
   std::vector<commit_token> min_commits = {};      ///< the results must include these commits
   std::optional<std::uint64_t> auction_seed = {};  ///< if set, results have `bids` and `featured`
-  bool reads_views = true;  ///< a node of format 7 fills no `view` unless this is sent
-  std::vector<std::string> counted_fields = {};  ///< the ids for `facets.fields`
+  std::vector<std::string> counted_fields = {};    ///< the ids for `facets.fields`
   /// One for each word of the query, from `weights_of`. Without them, all words weigh the same.
   std::vector<std::uint8_t> word_weights = {};
   bool except_adopted = false;                             ///< see `document::is_adopted`
@@ -119,8 +118,8 @@ struct request {
   static constexpr std::string_view packed_only_if_set[] = {"except_adopted"};
 };
 RESALEHUB_DESCRIBE(request, criteria, published_after, published_until, except_seller, words, sort,
-                   after, limit, with_counts, with_json, min_commits, auction_seed, reads_views,
-                   counted_fields, word_weights, except_adopted, after_by_seller)
+                   after, limit, with_counts, with_json, min_commits, auction_seed, counted_fields,
+                   word_weights, except_adopted, after_by_seller)
 
 // -- results --------------------------------------------------------------------------------------
 

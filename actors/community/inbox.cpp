@@ -221,8 +221,7 @@ void send_or_hold(draft& d, channel way, const notice& news) {
   if (is_first) schedule_held(d, way);
 }
 
-void notify(draft& d, notice news, const ulid& unique, instant at) {
-  if (d.ctx.format < 8) news.is_update.reset();
+void notify(draft& d, const notice& news, const ulid& unique, instant at) {
   notification row{.id = {d.ctx.self.slot, unique},
                    .seq = d.s.status.last_seq + 1,
                    .notice = news,
@@ -253,7 +252,7 @@ void notify(draft& d, notice news, const ulid& unique, instant at) {
 result<done> handle(draft& d, const receive_events& c) {
   for (const auto& one : c.events) {
     if (auto news = notice_of(one, owner_of(d.ctx), d.ctx.parts))
-      notify(d, *std::move(news), event_id_of(one).unique, one.at);
+      notify(d, *news, event_id_of(one).unique, one.at);
     // Any device may belong to somebody who knew the old password.
     if (one.type == "user.password_changed" || one.type == "user.password_reset")
       while (!d.s.devices.empty()) d.add(device_removed{d.s.devices.back().id});

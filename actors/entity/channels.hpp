@@ -11,7 +11,6 @@ namespace resalehub {
 /// A push to this channel makes every node forget the name and rating of the person whose id is its
 /// body. Clients cannot subscribe to it.
 inline constexpr std::string_view names_channel = "$names";
-inline constexpr std::uint32_t names_channel_since_format = 8;
 
 /// The channel of a person's own devices: their chat rooms, orders and cart.
 inline std::string user_channel(const user_id& user) { return "user:" + to_text(user); }

@@ -28,7 +28,6 @@ RESALEHUB_DESCRIBE(outages_counted, lost, until)
 
 /// The backups in the location, as this node has last read them.
 struct kept_backups {
-  static constexpr std::uint32_t since_format = 8;
   instant read_at = {};
   std::vector<instant> moments = {};
 
@@ -42,7 +41,7 @@ struct operating_record {
   bool is_copy = false;              ///< the market was restored, and nobody has confirmed that yet
   bool is_in_outage = false;         ///< an outage is not in `outages` yet, so no timer may fire
   std::vector<outage> outages = {};  ///< oldest first; none before data format 8
-  /// Not set without a backup location, and before the format that `kept_backups` declares.
+  /// Not set without a backup location.
   std::optional<kept_backups> backups = {};
 };
 

@@ -120,7 +120,7 @@ std::string_view active_settings::translate(const translated_line& texts,
 }
 
 const safeguard_settings* safeguards_in(const context& ctx) {
-  const bool apply = ctx.settings && ctx.settings->safeguards().on && ctx.format >= 8;
+  const bool apply = ctx.settings && ctx.settings->safeguards().on;
   return apply ? &ctx.settings->safeguards() : nullptr;
 }
 

@@ -106,8 +106,7 @@ class active_settings {
   std::map<std::string, resolved_category, std::less<>> categories_;
 };
 
-/// Returns the safeguards that a rule applies, or null if they are off. They wait for the gate to
-/// format 8, so a rule that applies them may store and send what that format has added.
+/// Returns the safeguards that a rule applies, or null if they are off.
 const safeguard_settings* safeguards_in(const context& ctx);
 
 /// Returns true if `id` is `ancestor` or one of its subcategories.

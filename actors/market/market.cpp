@@ -91,9 +91,6 @@ result<decision<event>> handle(const state& s, const save& c, const context& ctx
   auto errors = check_settings(c.document);
   for (auto& one : find_missing_pictures(c.document, s.pictures)) errors.push_back(std::move(one));
   TRY_VOID(refuse_settings(std::move(errors)));
-  if (const auto& duties = c.document.duties;
-      ctx.format < 8 && duties && duties->seller_report.keep_years.value > 10)
-    return problem{code::invalid_transition, "keep_years can exceed 10 only after the upgrade"};
   auto d = store_revision(s, c, ctx);
   TRY_VOID(announce_fees(s, c, ctx, d));
   return d;

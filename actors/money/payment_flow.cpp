@@ -33,13 +33,13 @@ const psp::refund_report* find_in_report(const psp::report& report, const refund
   return nullptr;
 }
 
-psp::authorize make_authorization(const state& s, const context& ctx) {
+psp::authorize make_authorization(const state& s) {
   psp::authorize request{.amount = s.details.amount,
                          .method = s.details.method,
                          .checkout_id = s.checkout,
                          .refuses_debit = s.details.refuses_debit,
                          .extra = s.details.extra};
-  if (ctx.format < 8 || request.extra) return request;
+  if (request.extra) return request;
   auto& numbers = request.orders.emplace();
   for (const auto& one : s.details.shares)
     if (one.order) numbers += (numbers.empty() ? "" : ", ") + order_number_of(*one.order);
@@ -136,7 +136,7 @@ std::optional<psp::request> flow::request_for(const step& which) const {
   switch (which.kind) {
     case step_kind::authorize:
       if (s.phase != phase::processing) break;
-      return make_authorization(s, ctx_);
+      return make_authorization(s);
     case step_kind::confirm:
       if (!s.confirming) break;
       return psp::confirm{s.reference};
@@ -165,7 +165,6 @@ void flow::send_step(const step& which) {
   if (which.kind == step_kind::report_to_order) {
     auto report = make_order_reports(current_).at(which.number);
     report.version = current_.version;
-    if (ctx_.format < 8) report.owed_refunds.reset();
     decision_.effects.emplace_back(
         send_to(*current_.details.shares[which.number].order, report, packed(which)));
   }
@@ -478,7 +477,7 @@ void flow::report_to_checkout() {
   if (current_.phase == phase::requires_action) report.outcome = outcome::action_required;
   if (current_.phase == phase::authorized) report.outcome = outcome::authorized;
   if (current_.phase == phase::captured) report.outcome = outcome::captured;
-  if (current_.is_clearing && ctx_.format >= 8) report.is_debit = true;
+  if (current_.is_clearing) report.is_debit = true;
   const auto to = before_.phase == phase::absent ? checkout_id{ctx_.caller} : current_.checkout;
   decision_.effects.emplace_back(send_to(to, report));
 }

@@ -296,10 +296,10 @@ std::string confirmation_tag(const state& s) {
 }
 
 /// The balance may have changed during the wait, or the seller's standing, password or bank.
-result<decision<event>> handle(const state& s, const resume&, const context& ctx) {
+result<decision<event>> handle(const state& s, const resume&, const context&) {
   if (!s.waits_until) return decision<event>{};
   balance::confirm_payout question;
-  if (ctx.format >= 8) question.currency = s.details.amount.currency;
+  question.currency = s.details.amount.currency;
   return decision<event>{
       .effects = {send_to(balance::derive_id(s.details.seller_id), question, confirmation_tag(s))}};
 }

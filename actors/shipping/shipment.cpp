@@ -208,7 +208,7 @@ void record_refusal(shipment_draft& d, const carrier_port::outcome& outcome) {
   // Its owner can correct a wrong address, and the carrier's words may quote it.
   const bool is_address = reason == carrier_port::refusal_reason::invalid_address;
   failure why{.reason = reason, .detail = given != nullptr && !is_address ? given->detail : ""};
-  if (given != nullptr && given->fault && d.ctx.format >= 8) why.fault = *given->fault;
+  if (given != nullptr && given->fault) why.fault = *given->fault;
   d.add(refused{std::move(why)});
   if (!is_address) raise_trouble(d, trouble::refused);
 }
@@ -347,9 +347,8 @@ std::string carrier_of(const state& s) { return s.rate ? s.rate->carrier_name : 
 std::string tracking_number_of(const state& s) { return s.label ? s.label->tracking_number : ""; }
 
 /// Returns only the members whose change causes a report.
-report_shipment report_for_order(const state& s, const context& ctx) {
+report_shipment report_for_order(const state& s) {
   report_shipment report{.phase = s.phase};
-  if (ctx.format < 8) return report;
   if (s.phase == phase::failed) report.fault = s.failure.value().fault;
   if (s.phase == phase::voiding && s.is_void_accepted) report.is_void_accepted = true;
   if ((s.phase == phase::in_transit || s.phase == phase::lost) &&
@@ -362,8 +361,8 @@ void add_effects_of_change(const state& before, shipment_draft& d) {
   const auto& s = d.s;
   ledger::post_label(d.made.effects, d.ctx, {cost_of(s) - cost_of(before), s.details.currency});
   // The order knows that it has asked for a label.
-  if (auto report = report_for_order(s, d.ctx);
-      report != report_for_order(before, d.ctx) && s.phase != phase::buying) {
+  if (auto report = report_for_order(s);
+      report != report_for_order(before) && s.phase != phase::buying) {
     report.version = s.version;
     report.carrier = carrier_of(s);
     report.tracking_number = tracking_number_of(s);

@@ -178,10 +178,8 @@ bool has_other_content(const state& s, const moderation::submission& seen) {
 void enqueue(const state& s, const moderation::submission& seen, const context& ctx,
              decision<event>& d) {
   queued e{.submission = seen, .at = ctx.now};
-  if (ctx.format >= strangers_format) {
-    if (seen.standing.status == content_status::pending) e.held_at = ctx.now;
-    if (is_spam(seen)) e.copy_number = s.version;
-  }
+  if (seen.standing.status == content_status::pending) e.held_at = ctx.now;
+  if (is_spam(seen)) e.copy_number = s.version;
   d.events.emplace_back(std::move(e));
   if (s.phase != phase::overturned) advance_restriction(s, restriction::phase::ended, {}, d);
   if (s.phase != phase::queued || !has_other_content(s, seen)) return;

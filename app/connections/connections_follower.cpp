@@ -104,7 +104,6 @@ void connections_follower::tick() {
 
 void connections_follower::read_entity() {
   auto& entities = node_->entities();
-  if (entities.cluster_format() < connections::read::since_format) return;
   // The flag is cleared before the read begins, so an announcement during the read is not lost.
   if (mailbox_->is_reading || !mailbox_->may_be_outdated.exchange(false)) return;
   mailbox_->is_reading = true;

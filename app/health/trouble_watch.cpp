@@ -77,8 +77,7 @@ trouble_watch::trouble_watch(node& running, const current_options& current, mail
       ticker_("trouble watch", *current.get().trouble_interval_ms, [this] { run_probes(); }) {}
 
 void trouble_watch::run_probes() {
-  if (serves_copy || node_.entities().cluster_format() < troubles::report_probes::since_format)
-    return;
+  if (serves_copy) return;
   const auto parts = node_.entities().parts();
   report_ = {.interval_ms = *current_.get().trouble_interval_ms};
   if (node_.leads(0)) {

@@ -60,7 +60,6 @@ struct membership_ended {
 
 /// The checksum of a replica's rows after a log entry (cluster/node/health/replica_comparison.hpp).
 struct replica_checksum {
-  static constexpr std::uint32_t since_format = 8;
   keys::partition_number partition = 0;
   member_number member = 0;
   std::uint64_t index = 0;
@@ -105,7 +104,6 @@ struct remote_request {
   std::uint64_t expected_leadership = 0;
 };
 struct remote_requests {
-  static constexpr std::uint32_t since_format = 8;
   std::vector<remote_request> requests;
 };
 

@@ -41,7 +41,7 @@ caf::behavior forwarding_actor::make_behavior() {
   exit_node_on_exception(*this, node_.ports.on_fatal_error);
   return {[this](request_envelope& request) {
             node_.forwarding_queue.fetch_sub(1, std::memory_order_relaxed);
-            if (node_.cluster_format >= remote_requests::since_format) forwarder_.gather();
+            forwarder_.gather();
             forward_or_redirect(std::move(request));
             if (mailbox().empty() || ++requests_in_turn_ == requests_per_turn_max) finish_turn();
           },

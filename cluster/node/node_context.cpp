@@ -162,8 +162,7 @@ void node_context::publish_operations(const roster& known) {
   record->is_copy = is_copy(known.restore);
   record->is_in_outage = outages.is_in_outage();
   record->outages = known.outages;
-  if ((options.has_backups || backups) && cluster_format >= kept_backups::since_format)
-    record->backups = backups.value_or(kept_backups{});
+  if (options.has_backups || backups) record->backups = backups.value_or(kept_backups{});
   std::atomic_store(&operations_, operating_pointer{record});
 }
 
@@ -174,9 +173,7 @@ bool node_context::can_serve() const {
 void node_context::watch_for_outage(const roster& known) {
   if (!known.outages.empty()) outages.on_served_at(known.outages.back().until);
   const bool was_in_outage = outages.is_in_outage();
-  if (const auto record =
-          outages.tick(can_serve(), cluster_format >= controller::record_outages::since_format))
-    ports.save_clock(*record);
+  if (const auto record = outages.tick(can_serve())) ports.save_clock(*record);
   if (outages.is_in_outage() != was_in_outage) publish_operations(known);
 }
 

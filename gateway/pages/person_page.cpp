@@ -156,7 +156,7 @@ page_result write_person_page(const page_visit& visit, std::string_view name) {
     is_away = body_as<absence_view>(absence).is_away;
   }
   sales_count sales;
-  if (person.seller && visit.loop.shared.ports.entities.cluster_format() >= 8) {
+  if (person.seller) {
     // The page is complete enough without the number, for which the shop then asks again.
     const auto counted = co_await get_as_visitor(visit, "/v1/users/" + id + "/sales");
     if (counted) {

@@ -45,8 +45,7 @@ std::optional<problem> check_rights(const route& row, const access_rights& right
 bool requires_second_factor(const gateway_services& shared) {
   const auto settings = shared.settings();
   const auto& safeguards = settings->safeguards();
-  return safeguards.on && safeguards.staff_second_factor &&
-         shared.ports.entities.cluster_format() >= 8;
+  return safeguards.on && safeguards.staff_second_factor;
 }
 
 bool has_proved_factor(const gateway_services& shared, const access_rights& rights) {

@@ -74,8 +74,7 @@ task<void> fill_in_missing_names(loop_state& loop, const std::vector<user_id>& m
   auto profiles = co_await await_replies<user::protocol::reply_to<query>>(
       query_nearest(loop, std::move(requests), age));
   const bool gets_pushes =
-      loop.names.changes() == changes_before && !loop.shared.options.has_homes() &&
-      loop.shared.ports.entities.cluster_format() >= names_channel_since_format;
+      loop.names.changes() == changes_before && !loop.shared.options.has_homes();
   std::unordered_map<user_id, rated_name> names;
   for (std::size_t i = 0; i < missing.size(); ++i) {
     auto& known = profiles[i];

@@ -38,9 +38,7 @@ send report_standing(const state& s, const entity_id& receiver, bool restricted,
 }
 
 since_format<8, fraud_measure> fraud_measure_of(const set_standing& c, const context& ctx) {
-  if (c.standing == account_standing::good || c.reason != restriction_reason::fraud ||
-      ctx.format < strangers_format)
-    return {};
+  if (c.standing == account_standing::good || c.reason != restriction_reason::fraud) return {};
   return ctx.settings && ctx.settings->safeguards().on ? fraud_measure::hide : fraud_measure::warn;
 }
 
@@ -144,9 +142,8 @@ result<decision<event>> handle(const state& s, const set_standing& c, const cont
     e.restriction_id = restriction::impose(s.id, *c.statement, ctx, d.effects);
   d.events.emplace_back(e);
   spread_standing(s, c.standing != account_standing::good, d.effects, fraud_measure_of(c, ctx));
-  if (ctx.format >= quota::take_lease::since_format)
-    d.effects.emplace_back(
-        report_standing(s, quota::of_buyer(s.id), c.standing != account_standing::good));
+  d.effects.emplace_back(
+      report_standing(s, quota::of_buyer(s.id), c.standing != account_standing::good));
   d.effects.emplace_back(departure::report(s.id, {.number = s.version, .standing = c.standing}));
   return d;
 }

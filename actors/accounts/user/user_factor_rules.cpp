@@ -147,7 +147,7 @@ std::uint64_t session_to_replace(const state& s) {
 
 void note_passkey_of_staff(const state& s, std::uint64_t session, const context& ctx,
                            decision<event>& d) {
-  if (!s.access.privileges.roles.empty() && ctx.format >= prove_passkey::since_format)
+  if (!s.access.privileges.roles.empty())
     d.events.emplace_back(factor_proved{.session = session, .at = ctx.now});
 }
 

@@ -54,7 +54,7 @@ refusal handle(draft& d, const cancel& c) {
     return {};
   }
   if (c.reason) d.add(cancel_cause_noted{std::string{name_of(*c.reason)}});
-  if (d.action == action<expire> && awaits_address(d.s) && d.ctx.format >= 8)
+  if (d.action == action<expire> && awaits_address(d.s))
     d.add(cancel_cause_noted{"address_not_corrected"});
   d.advance(milestone::cancelled);
   // Otherwise a buyer could take any item off sale for free.

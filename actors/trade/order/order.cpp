@@ -354,8 +354,7 @@ RESALEHUB_SENDERS(
 /// A free order earns no trust, because two accounts of one person could complete it at no cost.
 static void report_completion(const state& before, draft& d) {
   const auto& sold = d.s.details;
-  if (before.phase == phase::completed || d.s.phase != phase::completed || sold.total.amount == 0 ||
-      d.ctx.format < note_completed_order::since_format)
+  if (before.phase == phase::completed || d.s.phase != phase::completed || sold.total.amount == 0)
     return;
   for (const auto& party : {sold.buyer, sold.seller})
     d.add_effect(send_to(party, note_completed_order{}));

@@ -16,7 +16,7 @@ struct draft : decision_draft<state, event, apply> {
 
   /// Returns the items as a history entry and a dispute store them.
   since_format<8, std::vector<line_quantity>> named_lines(const quantities& items) const {
-    if (ctx.format < 8 || s.details.lines.size() < 2 || items.empty()) return {};
+    if (s.details.lines.size() < 2 || items.empty()) return {};
     return as_line_quantities(items);
   }
   history_entry entry(milestone type) const {

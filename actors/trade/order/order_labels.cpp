@@ -175,8 +175,7 @@ void report_receipt(const state& before, draft& d) {
   if (d.action == action<confirm_receipt> && d.s.phase != before.phase) link = followed_label(d.s);
   if (d.action == action<receive_return> && before.phase == phase::return_shipped)
     link = find_return_label(before);
-  if (link == nullptr || !link->is_followed || link->reported.phase == shipment::phase::delivered ||
-      d.ctx.format < shipment::note_receipt::since_format)
+  if (link == nullptr || !link->is_followed || link->reported.phase == shipment::phase::delivered)
     return;
   d.add_effect(send_to(link->id, shipment::note_receipt{}));
 }
@@ -354,8 +353,7 @@ bool follow_shipment(draft& d, const report_shipment& report) {
     link.awaits_payer = true;
   store_label(d, number, link);
   const bool is_excused = number == outbound_label && link.was_undelivered;
-  if (!was_used && link.is_used() && !link.is_followed && !link.is_paid_by_buyer && !is_excused &&
-      d.ctx.format >= 8)
+  if (!was_used && link.is_used() && !link.is_followed && !link.is_paid_by_buyer && !is_excused)
     d.add(cancelled_label_used{price_of_label(d.s, link)});
 
   if (number != outbound_label) {
@@ -397,7 +395,7 @@ void end_undelivered(draft& d) { take_parcel_step(d, phase::cancelled, milestone
 /// The buyer may have the items, or the seller may have refused the parcel. So the return counts as
 /// rejected, and the buyer can dispute that.
 bool end_undelivered_return(draft& d) {
-  if (!is_return_undelivered(d.s) || d.ctx.format < 8) return false;
+  if (!is_return_undelivered(d.s)) return false;
   d.follow(milestone::return_undelivered);
   return true;
 }

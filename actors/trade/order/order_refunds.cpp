@@ -105,7 +105,7 @@ void refund_amount(draft& d, std::int64_t amount, refund_cause cause) {
 
 void assign_refunded_parts(const state& before, draft& d) {
   const auto& s = d.s;
-  if (d.ctx.format < 8 || !s.counts_parts) return;
+  if (!s.counts_parts) return;
   const auto withheld = [](const state& one) { return one.labels ? one.labels->withheld : 0; };
   const refunded_parts parts{.items = without(s.refunded_items, before.refunded_items),
                              .shipping = s.refunded_shipping - before.refunded_shipping,

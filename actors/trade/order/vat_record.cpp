@@ -7,7 +7,7 @@
 namespace resalehub::vat_record {
 
 bool is_duty_on(const context& ctx) {
-  return ctx.format >= 8 && ctx.settings && ctx.settings->duties().keeps_vat_records();
+  return ctx.settings && ctx.settings->duties().keeps_vat_records();
 }
 
 tax_record::supply_period period_of(const order::details& sold) {

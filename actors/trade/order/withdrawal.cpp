@@ -77,8 +77,8 @@ void approve_withdrawn_items(draft& d, const quantities& items, instant declared
     e.latest.items[number] = std::max(e.latest.items[number], quantity);
   e.latest.postage_paid_by = postage_payer::buyer;
   e.latest.is_withdrawal = true;
-  if (const auto due = declared_at + withdrawal_refund_time; d.ctx.format >= 8)
-    e.latest.refund_due_at = std::min(due, e.latest.refund_due_at.value_or(due));
+  const auto due = declared_at + withdrawal_refund_time;
+  e.latest.refund_due_at = std::min(due, e.latest.refund_due_at.value_or(due));
   fit_return_label(d, e.latest);
   d.add(std::move(e));
   take_withdrawal_row(d, milestone::return_approved);

@@ -25,7 +25,7 @@ void outage_watch::on_served_at(instant time) {
   if (!is_serving_) served_at_ = std::max(served_at_.load(), time);
 }
 
-std::optional<clock_record> outage_watch::tick(bool can_serve, bool can_record_outages) {
+std::optional<clock_record> outage_watch::tick(bool can_serve) {
   const auto now = clock_.now();
   const auto steady = clock_.steady_now();
   // A jump of a running clock is no outage, also if it costs the partitions their leaders.
@@ -34,8 +34,7 @@ std::optional<clock_record> outage_watch::tick(bool can_serve, bool can_record_o
   if (last_tick_ || is_serving_) last_tick_ = {now, steady};
   const auto last = served_at();
   const bool may_have_gap = !is_serving_ || clock_.is_behind_data();
-  is_in_outage_ = may_have_gap && can_record_outages && outage_min_.count() > 0 && last &&
-                  now - *last > outage_min_;
+  is_in_outage_ = may_have_gap && outage_min_.count() > 0 && last && now - *last > outage_min_;
   is_serving_ = can_serve && !is_in_outage_ && knows_the_time(clock_.state());
   if (!is_serving_) return std::nullopt;
   served_at_ = now;

@@ -20,7 +20,7 @@ class outage_watch {
   /// Call this with a peer's `served_at`, and with the end of the newest recorded outage.
   void on_served_at(instant time);
   /// Call this on every tick, before the clock's `update`. Returns a record that is to be stored.
-  std::optional<clock_record> tick(bool can_serve, bool can_record_outages);
+  std::optional<clock_record> tick(bool can_serve);
 
   /// Returns nothing on a new node that has not served yet.
   std::optional<instant> served_at() const;

@@ -49,8 +49,7 @@ void replica_comparison::tick(bool may_propose) {
   const auto next = next_turn();
   if (next == due_ || (replica_.is_leader() && !may_propose)) return;
   const bool is_due = node_.clock.now() >= std::exchange(due_, next);
-  if (is_due && may_propose && !is_running() && replica_.members().voters.size() > 1 &&
-      node_.cluster_format >= replica_checksum::since_format)
+  if (is_due && may_propose && !is_running() && replica_.members().voters.size() > 1)
     replica_.propose_comparison_mark();
 }
 

@@ -75,7 +75,7 @@ handler_result send_code(const request_context& context, code_request& request,
   auto& random = shared.ports.entropy;
   const auto recipient = recipient_of(context, request);
   const bool is_sms = messaging::is_phone_number(request.address);
-  request.id = {recipient.slot, make_ulid(shared.now(), random.next(), random.next())};
+  request.id = {recipient.slot, random.random_ulid(shared.now())};
   request.expires_at = shared.now() + one_time_code::lifetime;
   one_time_code::issue issue{
       .id = request.id,
@@ -233,8 +233,7 @@ handler_result send_code_to_owner(const request_context& context, code_purpose p
 task<void> send_verification_link(const request_context& context, const user_id& account,
                                   const user::profile& profile) {
   const auto& shared = context.services();
-  // A node of the format before has no template for this mail.
-  if (!shared.settings()->safeguards().on || shared.ports.entities.cluster_format() < 8) co_return;
+  if (!shared.settings()->safeguards().on) co_return;
   // The mail counts among the codes for its address, although no `otp_id` can redeem it.
   const auto recipient =
       recipient_of(context, {.purpose = code_purpose::sign_up, .address = profile.email.value});

@@ -34,9 +34,7 @@ picture::announce make_picture_announcement(const gateway_services& shared, pict
 task<result<decoded_picture>> decode_upload(gateway_services& shared, std::string_view bytes,
                                             const picture::source* announced) {
   const picture_to_decode job{.bytes = bytes, .announced = announced, .with_webp_copies = true};
-  auto decoded = co_await shared.pictures->decode(job);
-  if (decoded && shared.ports.entities.cluster_format() < 8) decoded->manifest.has_qr_code.reset();
-  co_return decoded;
+  co_return co_await shared.pictures->decode(job);
 }
 
 task<result<picture::finish>> write_upload(loop_state& loop, const picture::state& of,

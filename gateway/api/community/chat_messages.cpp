@@ -17,7 +17,6 @@ task<result<moderation::screening>> screen_message(loop_state& loop, content_aut
                                                    std::optional<picture_id> image) {
   const moderation::sample sample{.kind = moderation::content_kind::message, .text = text};
   CO_TRY(screened, co_await screen_content(loop, author, sample));
-  if (!has_stranger_rules(loop)) co_return screened;
   auto signs = screened.warnings.value_or(danger_signs{});
   if (image && std::ranges::count(signs, moderation::danger_sign::qr_code) == 0) {
     CO_TRY(photo, co_await load_picture(loop, *image));

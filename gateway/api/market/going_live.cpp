@@ -25,17 +25,14 @@ RESALEHUB_DESCRIBE(first_owner_body, token)
 /// The claim comes first, so that only one of two simultaneous callers gets the role. If the role
 /// then fails, the same person can try again.
 handler_result become_first_owner(request_context& context, const first_owner_body& body) {
-  const auto& shared = context.services();
   CO_TRY_VOID(co_await check_setup_token(context, body.token.value));
   if (!context.caller)
     co_return problem{code::unauthenticated, "The link is valid. Sign up or sign in first."};
   const market::claim_ownership claim{context.user()};
   const auto id = market::derive_id(context.parts());
   CO_TRY_VOID(co_await context.call(context.gateway_request_to(id, claim)));
-  if (shared.ports.entities.cluster_format() >= user::allow_enrolment::since_format) {
-    const user::allow_enrolment enrolment{.session = context.caller->session, .link = {}};
-    CO_TRY_VOID(co_await context.call(context.gateway_request_to(context.user(), enrolment)));
-  }
+  const user::allow_enrolment enrolment{.session = context.caller->session, .link = {}};
+  CO_TRY_VOID(co_await context.call(context.gateway_request_to(context.user(), enrolment)));
   // The link proves access to the output of a node, which only an operator has.
   auto promotion = context.request_to(context.user(), user::set_roles{{staff_role::administrator}});
   promotion.by = operator_caller;

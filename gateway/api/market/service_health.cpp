@@ -53,7 +53,6 @@ bool service_health::has_worked(troubles::trouble_subject subject,
 task<result<service_health>> read_service_health(const request_context& context) {
   const auto& shared = context.services();
   service_health out{.probed_after = shared.now() - 2 * *shared.options.set->trouble_interval_ms};
-  if (shared.ports.entities.cluster_format() < troubles::read::since_format) co_return out;
   const auto parts = context.parts();
   CO_TRY(services, co_await context.call(connections::derive_id(parts), connections::read{}));
   CO_TRY(probes, co_await context.call(troubles::derive_id(parts), troubles::read{}));

@@ -17,7 +17,7 @@ struct service_health {
   bool has_worked(troubles::trouble_subject subject, connections::service service) const;
 };
 
-/// For a route of staff. The result is empty until the cluster has data format 8.
+/// For a route of staff.
 task<result<service_health>> read_service_health(const request_context& context);
 
 }  // namespace resalehub

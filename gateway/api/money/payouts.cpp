@@ -79,8 +79,7 @@ handler_result start_onboarding(request_context& context, const onboarding_body&
   CO_TRY(profile, co_await context.call(context.user(), user::read_public_profile{}));
   const auto& declaration = profile.seller_declaration;
   const bool is_business = declaration && declaration->declared.kind == seller_kind::business;
-  if (!is_business && context.services().ports.entities.cluster_format() >= 8)
-    command.is_private = true;
+  if (!is_business) command.is_private = true;
   co_return co_await context.relay(payout_account::derive_id(context.user()), command);
 }
 

@@ -10,8 +10,7 @@ static task<std::optional<problem>> report_through_account(const request_context
                                                            user_id account, user::alert_topic topic,
                                                            std::string detail, bool is_wanted) {
   const auto& shared = context.services();
-  if (!is_wanted || shared.ports.entities.cluster_format() < user::report_change::since_format)
-    co_return std::nullopt;
+  if (!is_wanted) co_return std::nullopt;
   const user::report_change command{.topic = topic, .detail = std::move(detail)};
   // The request must not have the route's idempotency key, If-Match or entry in the audit log.
   auto request = request_to(account, command, gateway_caller, shared.deadline());

@@ -7,7 +7,7 @@
 
 namespace resalehub {
 
-/// Does nothing for an operator, before data format 8, and while the safeguards are off, unless the
+/// Does nothing for an operator, and while the safeguards are off, unless the
 /// change itself has ended them. It logs its failure, so the caller of a committed change may
 /// ignore that.
 task<std::optional<problem>> report_to_administrators(const request_context& context,

@@ -6,12 +6,11 @@
 
 namespace resalehub {
 
-/// Returns nothing if the safeguards are off, or the cluster still has the previous data format.
+/// Returns nothing if the safeguards are off.
 inline std::optional<market::safeguard_settings> safeguards_in_force(
     const request_context& context) {
-  const auto& shared = context.services();
-  const auto guards = shared.settings()->safeguards();
-  if (!guards.on || shared.ports.entities.cluster_format() < 8) return std::nullopt;
+  const auto guards = context.services().settings()->safeguards();
+  if (!guards.on) return std::nullopt;
   return guards;
 }
 

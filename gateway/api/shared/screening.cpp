@@ -67,7 +67,6 @@ task<result<moderation::screening>> screen_content(loop_state& loop, content_aut
   sample.has_contact_details = moderation::has_contact_details(sample.text, signs);
   sample.is_by_newcomer = author.is_newcomer();
   auto screened = apply_moderation_rules(loop, author.id, sample);
-  if (!has_stranger_rules(loop)) co_return screened;
   if (sample.kind == content_kind::profile)
     CO_TRY_VOID(screen_name(loop, author, sample.text, screened));
   if (sample.kind == content_kind::listing && !holds_spam(loop)) co_return screened;

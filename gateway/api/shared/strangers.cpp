@@ -60,13 +60,7 @@ content_author author_of(const entity_id& id, const access_rights& rights) {
           .is_staff = !rights.roles.empty()};
 }
 
-bool has_stranger_rules(const loop_state& loop) {
-  return loop.shared.ports.entities.cluster_format() >= strangers_format;
-}
-
-bool limits_contacts(const loop_state& loop) {
-  return has_stranger_rules(loop) && loop.shared.settings()->safeguards().on;
-}
+bool limits_contacts(const loop_state& loop) { return loop.shared.settings()->safeguards().on; }
 
 bool holds_spam(const loop_state& loop) {
   return limits_contacts(loop) && loop.shared.settings()->safeguards().spam_holds;
@@ -157,7 +151,7 @@ bool is_everyday_text(std::string_view text, const danger_signs& signs) {
 task<std::optional<problem>> screen_copies(loop_state& loop, content_author author,
                                            std::string_view text, const listing::quote& about,
                                            moderation::screening& screened) {
-  if (!has_stranger_rules(loop) || author.is_staff) co_return std::nullopt;
+  if (author.is_staff) co_return std::nullopt;
   auto signs = screened.warnings.value_or(danger_signs{});
   if (is_handed_over_in_person(loop, about)) {
     const bool gives_number = std::erase(signs, danger_sign::contact_data) > 0;

@@ -23,8 +23,6 @@ inline content_author author_of(const request_context& context) {
 
 using danger_signs = std::vector<moderation::danger_sign>;
 
-/// Returns false while an upgraded cluster still writes the previous format.
-bool has_stranger_rules(const loop_state& loop);
 bool holds_spam(const loop_state& loop);
 /// A link to the market itself is no sign.
 danger_signs danger_signs_in(const loop_state& loop, std::string_view text);

@@ -12,12 +12,10 @@ namespace {
 template <class Command>
 handler_result relay_with_label_emails(request_context& context, Command command) {
   CO_TRY(id, context.path_id<order_id>());
-  if (context.services().ports.entities.cluster_format() >= 8) {
-    CO_TRY(sold, co_await context.call(id, order::read{}));
-    CO_TRY(buyer, co_await read_carrier_email(context, sold.buyer_id));
-    CO_TRY(seller, co_await read_carrier_email(context, sold.seller_id));
-    command.emails = label_emails{.buyer = std::move(buyer), .seller = std::move(seller)};
-  }
+  CO_TRY(sold, co_await context.call(id, order::read{}));
+  CO_TRY(buyer, co_await read_carrier_email(context, sold.buyer_id));
+  CO_TRY(seller, co_await read_carrier_email(context, sold.seller_id));
+  command.emails = label_emails{.buyer = std::move(buyer), .seller = std::move(seller)};
   co_return co_await context.relay(id, command);
 }
 

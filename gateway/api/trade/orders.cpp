@@ -116,11 +116,7 @@ handler_result hand_over_order(request_context& context, const order::hand_over_
 }
 
 handler_result cancel_order_as_party(request_context& context, const order::cancel& body) {
-  auto command = body;
-  // During an upgrade, the cancellation matters more than its reason.
-  if (context.services().ports.entities.cluster_format() < 8 && body.restock.value_or(true))
-    command = {};
-  co_return co_await context.relay_to_path(command);
+  co_return co_await context.relay_to_path(body);
 }
 
 handler_result waive_order_return(request_context& context) {
@@ -133,9 +129,7 @@ handler_result request_order_return(request_context& context, const order::retur
   CO_TRY(sold, co_await context.call(id, order::read{}));
   CO_TRY_VOID(co_await check_evidence_photos(context, body.photos));
   CO_TRY(saved, co_await read_saved_return_address(context, sold));
-  order::request_return command{.body = body, .saved_address = std::move(saved)};
-  // The shop always names the kind, and the return period does not wait for an upgrade to end.
-  if (context.services().ports.entities.cluster_format() < 8) command.body.kind.reset();
+  const order::request_return command{.body = body, .saved_address = std::move(saved)};
   co_return co_await context.relay(id, command);
 }
 

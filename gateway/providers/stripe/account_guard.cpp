@@ -40,9 +40,10 @@ void account_guard::claim(const std::string& account, const port_call& call,
   if (account.empty()) return next();
   const auto deadline = clock_.steady_now() + call.settings().timeout;
   claim_(account, deadline, [this, call, next](const result<std::string>& answer) {
-    if (answer) is_confirmed_ = true;
-    // During an upgrade, the format gate refuses the claim.
-    if (answer || answer.problem().code == code::invalid_transition) return next();
+    if (answer) {
+      is_confirmed_ = true;
+      return next();
+    }
     if (answer.problem().code == code::forbidden)
       log_event(log_level::error, "stripe_other_account", {{"detail", answer.problem().detail}});
     call.fail(answer.problem().detail);

@@ -28,7 +28,6 @@ class invoicing_market {
  public:
   instant now = start_of("2026-01") + std::chrono::days{9};
   bool has_accounts = true;
-  std::uint32_t format = data_format;
 
   void set_rate(std::int64_t vat_bp, bool is_on = true) {
     const market::invoice_duty duty{is_on, vat_bp, "Market Ltd", "1 Main Street", "DE1"};
@@ -154,8 +153,8 @@ class invoicing_market {
     carry_out({}, effects);
   }
   bool decide(const delivery& one) {
-    const auto made = entity(one.to).decide(
-        one.command, {.self = one.to, .caller = one.by, .now = now, .format = format});
+    const auto made =
+        entity(one.to).decide(one.command, {.self = one.to, .caller = one.by, .now = now});
     if (made) carry_out(one.to, made->effects);
     return made.ok();
   }
@@ -345,7 +344,6 @@ TEST_CASE("verify finds reverse charge with VAT, or without a confirmed number")
 
 TEST_CASE("the last credit note takes the net and the VAT that are left") {
   invoicing_market market;
-  market.format = GENERATE(7U, 8U);
   market.set_rate(1900);
   const auto first = market.sell(1000);
   const auto second = market.sell(1000);
@@ -354,24 +352,30 @@ TEST_CASE("the last credit note takes the net and the VAT that are left") {
   market.go_to("2026-03");
   market.set_returned(second, 10'000);
   market.go_to("2026-04");
-  const std::string last = market.format == 7 ? "-840+-160\n" : "-841+-159\n";
   CHECK(describe_documents(market.documents_of(invoiced_seller)) ==
         "S1-0001 invoice 2026-01: commission 2x 1681+319\n"
         "S1-0002 credit_note 2026-02 corrects S1-0001: commission 1x -840+-160\n"
-        "S1-0003 credit_note 2026-03 corrects S1-0001: commission 1x " +
-            last);
+        "S1-0003 credit_note 2026-03 corrects S1-0001: commission 1x -841+-159\n");
   CHECK(market.recount().empty());
-  if (market.format == 7)
-    CHECK(market.recount([](invoice_series::state& s) { s.rounded_alone = 0U; }) ==
-          std::vector<std::string>{"the amounts of S1-0003 do not add up"});
+
+  // Data format 7 rounded each credit note by itself.
+  const auto reports_rounding = [&](std::uint64_t documents_of_format_7) {
+    const auto found = market.recount([&](invoice_series::state& s) {
+      s.documents.at(2).lines = s.documents.at(1).lines;
+      s.documents.at(2).total = s.documents.at(1).total;
+      s.rounded_alone = documents_of_format_7;
+    });
+    return std::ranges::count(found, "the amounts of S1-0003 do not add up") > 0;
+  };
+  CHECK_FALSE(reports_rounding(3));
+  CHECK(reports_rounding(0));
 }
 
 TEST_CASE("verify finds a fee of a fully refunded order, unless it precedes the upgrade") {
   invoicing_market market;
-  market.format = 7;
-  market.set_rate(1900);
   market.refund_all(market.sell(1000, 1000), 500);
-  market.format = 8;
+  market.now = market.now + std::chrono::days{1};
+  market.set_rate(1900);  // the billing takes its first decision for the upgrade
   market.go_to("2026-02");
   market.refund_all(market.sell(1000, 1000), 0);
   CHECK(market.recount().empty());

@@ -174,6 +174,8 @@ TEST_CASE("a format is retired if the directory or the stored roster has it") {
   constexpr auto retired = oldest_written_format - 1;
   CHECK(find_retired_format(retired, {}) == retired);
   CHECK(find_retired_format(data_format, {.version = 1, .format = retired}) == retired);
+  CHECK_FALSE(require_format(retired, oldest_written_format));
+  CHECK(require_format(retired, data_format));
   CHECK_FALSE(find_retired_format(oldest_written_format, {}));
   CHECK_FALSE(find_retired_format(data_format, {.version = 1, .format = oldest_written_format}));
 }

@@ -162,15 +162,6 @@ void drop_repeated_notes(listing_file& file, const note_text& text) {
     });
 }
 
-/// An older node knows neither reasons nor the kind `shortened`.
-void limit_notes_to_format_7(listing_file& file) {
-  for (auto& line : file.lines)
-    for (auto& note : line.notes) {
-      note.reason.reset();
-      if (note.kind == note_kind::shortened) note.kind = note_kind::kept_as_draft;
-    }
-}
-
 }  // namespace
 
 parameter_specs import_parameters() {
@@ -220,7 +211,6 @@ task<result<listing_file>> plan_import(request_context& context) {
   for (auto& line : file->lines)
     drop_needless_notes(line, query.text_value("status") == "published");
   drop_repeated_notes(*file, note_texts::bare);
-  if (services.ports.entities.cluster_format() < 8) limit_notes_to_format_7(*file);
   context.deadline = services.deadline();
   co_return file;
 }
