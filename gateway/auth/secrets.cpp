@@ -2,7 +2,10 @@
 
 #include <sodium.h>
 
+#include <algorithm>
+
 #include "base/check.hpp"
+#include "base/data_format.hpp"
 #include "gateway/auth/base64url.hpp"
 
 namespace resalehub {
@@ -10,6 +13,33 @@ namespace {
 
 constexpr std::size_t mac_size = 16;
 constexpr char derivation_context[crypto_kdf_CONTEXTBYTES + 1] = "resalhub";
+
+struct numbered_key {
+  std::uint64_t number;
+  secret_key secrets::*key;
+};
+
+/// Another number would invalidate everything that a key has signed.
+constexpr numbered_key key_numbers[] = {
+    {.number = 1, .key = &secrets::signing_seed},  {.number = 2, .key = &secrets::refresh},
+    {.number = 3, .key = &secrets::cursor},        {.number = 4, .key = &secrets::ticket},
+    {.number = 5, .key = &secrets::fingerprint},   {.number = 6, .key = &secrets::csrf},
+    {.number = 7, .key = &secrets::device},        {.number = 10, .key = &secrets::unsubscribe},
+    {.number = 11, .key = &secrets::web_push},     {.number = 14, .key = &secrets::webhook},
+    {.number = 15, .key = &secrets::guest},        {.number = 40, .key = &secrets::api_key},
+    {.number = 41, .key = &secrets::picture},      {.number = 51, .key = &secrets::code},
+    {.number = 52, .key = &secrets::signed_value}, {.number = 53, .key = &secrets::oidc},
+    {.number = 54, .key = &secrets::bank},         {.number = 55, .key = &secrets::upload},
+    {.number = 56, .key = &secrets::advertising},
+};
+
+constexpr bool is_unique(const numbered_key& row) {
+  return std::ranges::count(key_numbers, row.number, &numbered_key::number) == 1 &&
+         std::ranges::count(key_numbers, row.key, &numbered_key::key) == 1;
+}
+static_assert(std::ranges::all_of(key_numbers, is_unique), "A number or a key is listed twice.");
+static_assert(std::size(key_numbers) == sizeof(secrets) / sizeof(secret_key) - 1,
+              "Each key except `cluster` needs a number.");
 
 secret_key derive_key(const secret_key& from, std::uint64_t number) {
   static_assert(crypto_kdf_KEYBYTES == sizeof(secret_key));
@@ -20,30 +50,28 @@ secret_key derive_key(const secret_key& from, std::uint64_t number) {
   return out;
 }
 
+token_keys choose_keys(const secret_key& own, const secret_key& of_format_8,
+                       std::uint32_t cluster_format) {
+  if (has_format<9>(cluster_format)) return {.signing = own, .also_valid = of_format_8};
+  return {.signing = of_format_8, .also_valid = own};
+}
+
 }  // namespace
 
 secrets derive_secrets(const secret_key& cluster_secret) {
   check(sodium_init() >= 0, "libsodium starts");
-  return {.cluster = cluster_secret,
-          .signing_seed = derive_key(cluster_secret, 1),
-          .refresh = derive_key(cluster_secret, 2),
-          .api_key = derive_key(cluster_secret, 40),
-          .cursor = derive_key(cluster_secret, 3),
-          .advertising = derive_key(cluster_secret, 41),
-          .ticket = derive_key(cluster_secret, 4),
-          .fingerprint = derive_key(cluster_secret, 5),
-          .upload = derive_key(cluster_secret, 40),
-          .picture = derive_key(cluster_secret, 41),
-          .guest = derive_key(cluster_secret, 15),
-          .code = derive_key(cluster_secret, 51),
-          .signed_value = derive_key(cluster_secret, 52),
-          .oidc = derive_key(cluster_secret, 53),
-          .csrf = derive_key(cluster_secret, 6),
-          .device = derive_key(cluster_secret, 7),
-          .unsubscribe = derive_key(cluster_secret, 10),
-          .web_push = derive_key(cluster_secret, 11),
-          .webhook = derive_key(cluster_secret, 14),
-          .bank = derive_key(cluster_secret, 54)};
+  secrets all{};
+  all.cluster = cluster_secret;
+  for (const auto& [number, key] : key_numbers) all.*key = derive_key(cluster_secret, number);
+  return all;
+}
+
+token_keys upload_keys(const secrets& all, std::uint32_t cluster_format) {
+  return choose_keys(all.upload, all.api_key, cluster_format);
+}
+
+token_keys advertising_keys(const secrets& all, std::uint32_t cluster_format) {
+  return choose_keys(all.advertising, all.picture, cluster_format);
 }
 
 std::string mac_of(const secret_key& key, std::string_view message) {

@@ -41,6 +41,7 @@ resalehub_test(gateway
   auth/join_tokens_test.cpp
   auth/password_formats_test.cpp
   auth/rate_limiter_test.cpp
+  auth/secrets_test.cpp
   auth/web_push_crypto_test.cpp
   pages/page_parts_test.cpp
   pages/pages_test.cpp

@@ -10,7 +10,8 @@ void insert_sponsored_hits(const request_context& context, std::uint64_t auction
                            search::results& found) {
   if (found.bids.empty()) return;
   const auto& services = context.services();
-  const auto& key = services.keys.advertising;
+  const auto key =
+      advertising_keys(services.keys, services.ports.entities.cluster_format()).signing;
   const auto visitor = context.caller ? to_text(context.user()) : client_limit_key(context.request);
   std::vector<auction::bid> ranking;
   for (const auto& one : found.bids) auction::add_bid(ranking, one.bid, auction_seed);
