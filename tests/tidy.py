@@ -5,9 +5,13 @@ program, this file prints all of them. tests/tidy_test.py shows for each rule wh
 what it accepts.
 """
 
+import graphlib
 import pathlib
+import posixpath
 import re
 import sys
+
+import draw_order
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 
@@ -66,7 +70,7 @@ def read_tree(root):
     """All sources of the project, by path."""
     files = [root / "CMakeLists.txt", *root.glob("cmake/*.cmake"), *root.glob("*.[hc]pp")]
     for folder in sorted({name.split("/")[0] for name in FOLDERS}
-                         | {"rust", "tests", "bench", "examples"}):
+                         | {"rust", "tests", "bench", "examples", "demo"}):
         for pattern in ("*.hpp", "*.h", "*.cpp", "*.inc", "*.rs", "*.py", "CMakeLists.txt"):
             files += (root / folder).rglob(pattern)
     files += (file for file in (root / "web/src").rglob("*") if file.suffix in (".ts", ".tsx"))
@@ -169,6 +173,27 @@ def rules_of_entities_use_no_library(tree):
             yield f"{path}:{line}: a rule includes our headers and the standard library, not {name}"
 
 
+def possible_imports(path, text):
+    """Paths that a module of the shop or the demo may import, also lazily or only for types."""
+    if path.startswith("web/src/"):
+        for name in re.findall(r"""(?:from|import)[\s(]*['"](\.[^'"]*)""", text):
+            stem = posixpath.normpath(f"{folder_of(path)}/{name}")
+            yield from (stem + ending for ending in ("", ".ts", ".tsx"))
+    elif path.startswith("demo/"):
+        pattern = r"(?:from|import) (?:demo)?\.(\w+)|from (?:demo|\.) import (\([^)]*|[\w, ]+)"
+        for module, modules in re.findall(pattern, text):
+            yield from (f"demo/{name}.py" for name in re.findall(r"\w+", module or modules))
+
+
+def imports_form_no_circle(tree):
+    graph = {path: possible_imports(path, text) for path, text in tree.items()}
+    try:
+        graphlib.TopologicalSorter(graph).prepare()
+    except graphlib.CycleError as error:
+        circle = error.args[1][::-1]
+        yield f"{circle[0]}:1: a circle of imports: {' -> '.join(circle)}"
+
+
 # -- determinism -----------------------------------------------------------------------------------
 
 
@@ -178,6 +203,12 @@ def time_and_random_numbers_come_through_ports(tree):
                r"\bstd::time\(")
     yield from search(tree, lambda path: not re.match(f"app/|{OUTSIDE}", path), pattern,
                       "{0}: time and random numbers come through base/ports.hpp")
+
+
+def random_draws_have_a_fixed_order(tree):
+    sources = {path: text for path, text in tree.items() if is_code(path)}
+    for path, line in draw_order.find_unordered_draws(sources, code_only):
+        yield f"{path}:{line}: the compiler chooses the order of these draws: name one beforehand"
 
 
 def no_code_sleeps(tree):
@@ -241,6 +272,15 @@ def lines_are_short(tree):
                     yield f"{path}:{number}: {len(line)} columns, {COLUMNS_MAX} at most"
 
 
+def formats_are_compared_with_has_format(tree):
+    by_hand = r"(ctx_?\.format|cluster_format(\(\))?)\s+[<>=!]=?\s+([1-9]|[\w:]+::since_format)"
+    for path, text in tree.items():
+        if is_code(path) and not re.match(OUTSIDE, path):
+            for match in re.finditer(by_hand, text):
+                line = text.count("\n", 0, match.start()) + 1
+                yield f"{path}:{line}: use has_format<N> of base/data_format.hpp"
+
+
 def no_marker_stays(tree):
     for path, text in tree.items():
         if not path.startswith("tests/tidy"):
@@ -290,7 +330,10 @@ RULES = [
     a_library_is_included_only_where_it_belongs,
     slow_headers_stay_out_of_headers,
     rules_of_entities_use_no_library,
+    imports_form_no_circle,
     time_and_random_numbers_come_through_ports,
+    random_draws_have_a_fixed_order,
+    formats_are_compared_with_has_format,
     no_code_sleeps,
     every_outside_call_passes_the_guard_of_copies,
     locks_stay_in_allowed_files,

@@ -42,6 +42,13 @@ EXAMPLES = {
     tidy.slow_headers_stay_out_of_headers: (
         [{"base/log.hpp": "#include <spdlog/spdlog.h>\n"}],
         [{"base/log.cpp": "#include <spdlog/spdlog.h>\n"}]),
+    tidy.imports_form_no_circle: (
+        [{"web/src/app.tsx": "page(() => import('./trade/cart'));",
+          "web/src/trade/cart.ts": "import type { Route } from '../app';"},
+         {"demo/shop.py": "from demo import clock, duties",
+          "demo/duties.py": "if TYPE_CHECKING:\n    from demo.shop import Shop"}],
+        [{"web/src/app.tsx": "import './trade/cart';", "web/src/trade/cart.ts": "import './app';"},
+         {"demo/shop.py": "from demo import clock", "demo/duties.py": "import demo.shop"}]),
     tidy.rules_of_entities_use_no_library: (
         [{"actors/trade/cart.cpp": "#include <nlohmann/json.hpp>\n"}],
         [{"actors/trade/cart.cpp": '#include "base/money.hpp"\n#include <vector>\n'},
@@ -51,6 +58,13 @@ EXAMPLES = {
          {"base/id.cpp": "randombytes_buf(bytes, 16);\n"}],
         [{"app/main.cpp": "auto t = std::chrono::steady_clock::now();\n"},
          {"base/time.hpp": "// not system_clock::now\nusing clock = std::chrono::system_clock;"}]),
+    tidy.random_draws_have_a_fixed_order: (
+        [{"base/id.cpp": "make_ulid(now, entropy.next(), entropy.next());"}],
+        [{"base/id.cpp": "make_ulid(now, entropy.next(), low);"}]),
+    tidy.formats_are_compared_with_has_format: (
+        [{"actors/trade/cart.cpp": "if (ctx.format >= 9) return;"},
+         {"app/serve.cpp": "if (entities.cluster_format() < cart::read::since_format) return;"}],
+        [{"actors/trade/cart.cpp": "if (has_format<9>(ctx.format)) return;"}]),
     tidy.no_code_sleeps: (
         [{"cluster/node/node.cpp": "std::this_thread::sleep_for(1s);\n"},
          {"tests/base/id_test.cpp": "::usleep(10);\n"}],
