@@ -11,6 +11,7 @@ add_library(resalehub_entity STATIC
   ports/event_rows.cpp
 )
 target_link_libraries(resalehub_entity PUBLIC resalehub_base)
+target_precompile_headers(resalehub_entity PRIVATE <actors/entity/typed_entity.hpp>)
 
 # How entities run: CAF, the log, deliveries, timers.
 add_library(resalehub_runtime STATIC
@@ -75,6 +76,7 @@ add_library(resalehub_ports STATIC
   sandbox/sandbox_statement_port.cpp
 )
 target_link_libraries(resalehub_ports PUBLIC resalehub_entity)
+reuse_headers_of(resalehub_entity resalehub_runtime resalehub_ports)
 
 # The program contains config/presets/, so that it works without other files.
 foreach(name general clothes bicycles cameras children)
@@ -283,3 +285,12 @@ add_library(resalehub_actors STATIC
 )
 target_link_libraries(resalehub_actors PUBLIC resalehub_ports)
 set_target_properties(resalehub_actors PROPERTIES IS_COLD ON)
+target_precompile_headers(resalehub_actors PRIVATE ${headers_of_rules})
+# The sources with planted bugs are one more unit (tests/simulation/CMakeLists.txt).
+split_into_units(resalehub_actors
+  "accounts=/accounts/"
+  "catalog=/(catalog|auctions)/"
+  "community=/(community|staff)/"
+  "orders=/(trade/order|money)/"
+  "trade=/trade/"
+  "verify=/(verify|modules|accounting|office)/")

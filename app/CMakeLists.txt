@@ -104,3 +104,4 @@ add_executable(resalehub
 set_target_properties(resalehub PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 target_link_libraries(resalehub PRIVATE resalehub_commands resalehub_drivers resalehub_gateway)
 set_target_properties(resalehub resalehub_commands PROPERTIES IS_COLD ON)
+reuse_headers_of(resalehub_gateway resalehub resalehub_commands)

@@ -18,5 +18,4 @@ add_library(resalehub_base STATIC
   trace_context.cpp
   encoding/value_layout.cpp
 )
-set_target_properties(resalehub_base PROPERTIES IS_HOT ON)  # it encodes every message
 target_link_libraries(resalehub_base PUBLIC resalehub_flags sodium utf8proc spdlog fmt)

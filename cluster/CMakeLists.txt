@@ -76,3 +76,5 @@ add_library(resalehub_cluster STATIC
 target_link_libraries(resalehub_cluster
   PUBLIC resalehub_runtime resalehub_placement resalehub_network
   PRIVATE resalehub_rust)
+reuse_headers_of(resalehub_entity resalehub_cluster)
+split_into_units(resalehub_cluster "node=/node/")

@@ -31,6 +31,7 @@ add_custom_command(
   WORKING_DIRECTORY ${web}
   COMMENT "npm: packages of the shop"
   VERBATIM)
+add_custom_target(web_packages DEPENDS ${installed})
 add_custom_command(
   OUTPUT ${shop_files}.stamp
   COMMAND ${NPM} run --silent build -- --outDir ${shop_files} --emptyOutDir --logLevel error
@@ -56,6 +57,7 @@ add_custom_command(
   VERBATIM)
 
 add_library(resalehub_web_files STATIC ${embedded})
+add_dependencies(resalehub_web_files web_packages)
 target_link_libraries(resalehub_web_files PRIVATE resalehub_flags)
 # Link-time optimisation would separate the symbols of `asm` from the code that uses them.
 set_target_properties(resalehub_web_files PROPERTIES INTERPROCEDURAL_OPTIMIZATION OFF)

@@ -102,6 +102,8 @@ target_link_libraries(resalehub_routing
   PUBLIC resalehub_server resalehub_cluster resalehub_search PRIVATE crypt z)
 # g++ 12 warns wrongly that operator new and operator delete of Asio's coroutines do not match.
 target_compile_options(resalehub_routing PUBLIC -Wno-mismatched-new-delete)
+# It also takes the elements of a static_vector for uninitialised.
+target_compile_options(resalehub_routing PRIVATE -Wno-maybe-uninitialized)
 
 # The handlers of the API, and the shop.
 add_library(resalehub_gateway STATIC
@@ -352,6 +354,14 @@ add_library(resalehub_gateway STATIC
   ${CMAKE_CURRENT_BINARY_DIR}/built_in_messages.cpp
 )
 set_target_properties(resalehub_gateway PROPERTIES IS_COLD ON)
+target_precompile_headers(resalehub_gateway PRIVATE
+  <gateway/routing/route_templates.hpp> <actors/market/active_settings.hpp> ${common_protocols})
+split_into_units(resalehub_gateway
+  "catalog=/api/(catalog|search_aids|auctions|extras|promotion)/"
+  "market=/api/(market|shared)/"
+  "office=/api/(office|accounting|operations|staff|integration)/"
+  "people=/api/(accounts|community|membership)/"
+  "trade=/api/(trade|shipping|money)/")
 target_link_libraries(resalehub_gateway
   PUBLIC resalehub_routing
   PRIVATE resalehub_live resalehub_web_files resalehub_rust archive icui18n icuuc psl
@@ -420,3 +430,4 @@ add_library(resalehub_drivers STATIC
 target_link_libraries(resalehub_drivers
   PUBLIC resalehub_providers resalehub_gateway PRIVATE curl icui18n icuuc)
 set_target_properties(resalehub_drivers PROPERTIES IS_COLD ON)
+reuse_headers_of(resalehub_gateway resalehub_drivers)

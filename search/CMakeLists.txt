@@ -25,6 +25,5 @@ add_library(resalehub_search STATIC
   word_query.cpp
   words.cpp
 )
-set_target_properties(resalehub_search PROPERTIES IS_HOT ON)
 target_link_libraries(resalehub_search PUBLIC resalehub_actors resalehub_runtime
   PRIVATE icui18n icuuc stemmer)

@@ -85,6 +85,10 @@ resalehub_test(actors
   trade/pricing_test.cpp
   ../support/entity_simulator.cpp
 )
+target_precompile_headers(actors_test PRIVATE
+  <tests/support/every_entity.hpp> ${headers_of_rules} <actors/trade/order/order.hpp>)
+split_into_units(actors_test "trade=/trade/" "money=/(money|accounting|shipping|promotion)/"
+  "people=/(accounts|community|staff)/")
 
 resalehub_test(runtime
   runtime/actor_scheduler_test.cpp

@@ -6,6 +6,7 @@ project(resalehub_fuzzers LANGUAGES CXX)
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_EXTENSIONS OFF)
 cmake_path(SET root NORMALIZE ${CMAKE_CURRENT_SOURCE_DIR}/../..)
+include(${root}/cmake/unity.cmake)
 
 set(parsers
   base/bounded.cpp
@@ -82,6 +83,4 @@ target_compile_options(fuzzers PRIVATE
 target_link_options(fuzzers PRIVATE ${sanitizers} -no-pie)
 target_link_libraries(fuzzers PRIVATE
   ${CMAKE_CURRENT_BINARY_DIR}/libpicture_container.a icui18n icuuc sodium utf8proc)
-
-include(${root}/cmake/unity.cmake)
-compile_folders_as_units(fuzzers)
+split_into_units(fuzzers "base=^base/" "api=/api/" "server=/server/" "tests=^tests/")

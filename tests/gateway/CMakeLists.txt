@@ -53,6 +53,7 @@ resalehub_test(gateway
   ../support/gateway_fixture.cpp
   ../support/in_memory_entities.cpp
 )
+target_precompile_headers(gateway_test PRIVATE <catch2/catch.hpp> <tests/support/gateway_fixture.hpp>)
 
 resalehub_test(providers
   providers/http_client_test.cpp

@@ -45,6 +45,7 @@ add_library(resalehub_simulation_main OBJECT runner/simulation_main.cpp)
 target_link_libraries(resalehub_simulation_main PUBLIC resalehub_simulation)
 add_executable(simulation_toy runner/broken_variant_runner.cpp parts/toy.cpp parts/toy_scenario.cpp)
 target_link_libraries(simulation_toy PRIVATE resalehub_simulation_main)
+add_dependencies(simulation_parts_test simulation_toy)  # no other test would compile it
 
 # A whole cluster in one thread, with its workloads.
 add_library(resalehub_simulated_cluster STATIC
@@ -112,6 +113,7 @@ add_library(resalehub_simulated_cluster STATIC
 )
 target_link_libraries(resalehub_simulated_cluster
   PUBLIC resalehub_simulation resalehub_simulated_disk resalehub_cluster resalehub_search)
+split_into_units(resalehub_simulated_cluster "workloads=/workloads/")
 add_executable(simulation runner/broken_variant_runner.cpp)
 target_link_libraries(simulation PRIVATE resalehub_simulation_main resalehub_simulated_cluster)
 
@@ -138,8 +140,6 @@ list(TRANSFORM breakable_rules PREPEND ${PROJECT_SOURCE_DIR}/)
 add_library(resalehub_breakable_rules OBJECT ${breakable_rules})
 target_link_libraries(resalehub_breakable_rules PUBLIC resalehub_actors)
 target_compile_definitions(resalehub_breakable_rules PUBLIC RESALEHUB_BROKEN_VARIANTS)
-set_target_properties(resalehub_breakable_rules PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
-target_compile_options(resalehub_breakable_rules PRIVATE -Wno-subobject-linkage)
 add_executable(simulation_breakable runner/broken_variant_runner.cpp)
 # In their library these need an object file of their own, which the linker can leave out.
 set_source_files_properties(${breakable_rules} TARGET_DIRECTORY resalehub_actors
@@ -150,6 +150,7 @@ foreach(library IN ITEMS resalehub_storage resalehub_runtime resalehub_cluster)
   list(TRANSFORM sources PREPEND ${folder}/)
   target_sources(simulation_breakable PRIVATE ${sources})
 endforeach()
+split_into_units(simulation_breakable "storage=^storage/" "runtime=/runtime/" "node=/node/")
 target_link_libraries(simulation_breakable
   PRIVATE resalehub_simulation_main resalehub_breakable_rules resalehub_simulated_cluster)
 
@@ -164,6 +165,8 @@ add_library(resalehub_kit STATIC
   kit/test_cluster.cpp
   kit/watched_kinds.cpp
 )
+# A test may bring its own copy of the example, so the linker must be able to leave this one out.
+split_into_units(resalehub_kit "example=/example/")
 target_link_libraries(resalehub_kit PUBLIC resalehub_simulated_cluster)
 # The include paths of tests that were written before version 0.1.0 lead to the old names.
 set(old_includes ${CMAKE_CURRENT_BINARY_DIR}/old_includes)
@@ -196,6 +199,7 @@ forward_headers(cluster/node cluster/node/moves)
 target_include_directories(resalehub_kit PUBLIC ${old_includes})
 add_executable(kit_test example/account_test.cpp kit/kit_test.cpp
   old_kit/account.cpp old_kit/account_test.cpp old_kit/old_calls_test.cpp)
+split_into_units(kit_test "old=/old_kit/" "example=/example/")
 target_link_libraries(kit_test PRIVATE resalehub_test_main resalehub_kit)
 # The example of each release must pass with today's kit. `kit_test` runs those that equal today's.
 file(GLOB releases CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/releases/*.tar.xz)
@@ -240,6 +244,7 @@ add_executable(stories_test
 )
 target_link_libraries(stories_test PRIVATE resalehub_test_main resalehub_breakable_rules resalehub_market_kit)
 
-set_target_properties(resalehub_simulated_cluster simulation_breakable resalehub_kit
-                      resalehub_breakable_rules resalehub_market_kit
-                      PROPERTIES IS_COLD ON)
+set(like_rules resalehub_simulated_cluster simulation_breakable resalehub_kit
+  resalehub_breakable_rules resalehub_market_kit)
+set_target_properties(${like_rules} PROPERTIES IS_COLD ON)
+reuse_headers_of(resalehub_actors ${like_rules})

@@ -12,7 +12,7 @@ namespace {
 constexpr node_number self = 1, other = 2, third = 3;
 constexpr slot_number slot = 0;  // in partition 0
 
-struct recording_owner final : request_forwarder_owner {
+struct recording_forwarder_owner final : request_forwarder_owner {
   int asked_here = 0;
   std::vector<std::pair<node_number, std::uint64_t>> asked;   ///< node and ticket
   std::vector<std::pair<node_number, std::uint64_t>> listed;  ///< node and ticket
@@ -97,7 +97,7 @@ struct fixture {
     return out;
   }();
   leader_directory leaders{1};
-  recording_owner owner;
+  recording_forwarder_owner owner;
   std::shared_ptr<recording_sink> sink = std::make_shared<recording_sink>();
   request_forwarder forwarder{self, leaders, owner, ports, milliseconds{1500}, 4};
 };
