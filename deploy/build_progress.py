@@ -1,6 +1,6 @@
 """Runs ninja, and says how far the build is and about how long it will take. Called by setup.sh.
 
-    build_progress.py FOLDER TARGET      build
+    build_progress.py FOLDER TARGET...   build
     build_progress.py --record FOLDER    after a build without caches, write build_times.txt again
 
 Steps take between milliseconds and a minute, so each counts with its seconds in build_times.txt.
@@ -80,11 +80,11 @@ def expected_seconds(steps: list[str], recorded: str) -> dict[str, float]:
             for step in steps}
 
 
-def list_steps(folder: pathlib.Path, target: str) -> list[str]:
+def list_steps(folder: pathlib.Path, *targets: str) -> list[str]:
     """Returns the output file of each step that the build will run."""
     # A dry run stops at the step that may run CMake again, unless the file has another path.
     manifest = folder.resolve() / "build.ninja"
-    dry_run = subprocess.run(["ninja", "-C", folder, "-f", manifest, "-n", target], text=True,
+    dry_run = subprocess.run(["ninja", "-C", folder, "-f", manifest, "-n", *targets], text=True,
                              capture_output=True, env=os.environ | {"NINJA_STATUS": "step: "})
     descriptions = re.findall(r"^step: (.*)", dry_run.stdout, re.M)
     if not descriptions:
@@ -95,10 +95,10 @@ def list_steps(folder: pathlib.Path, target: str) -> list[str]:
     return [outputs.get(one, one.rpartition(" ")[2]) for one in descriptions]
 
 
-def run_ninja(folder: pathlib.Path, target: str, on_silence: Callable[[], None]) -> int:
+def run_ninja(folder: pathlib.Path, *targets: str, on_silence: Callable[[], None]) -> int:
     """Copies ninja's output to the standard error, and returns its exit status. Calls `on_silence`
     after each second without output."""
-    with subprocess.Popen(["ninja", "-C", folder, "-j", str(JOBS), "--quiet", target], bufsize=0,
+    with subprocess.Popen(["ninja", "-C", folder, "-j", str(JOBS), "--quiet", *targets], bufsize=0,
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as ninja:
         assert ninja.stdout
         while True:
@@ -110,11 +110,11 @@ def run_ninja(folder: pathlib.Path, target: str, on_silence: Callable[[], None])
                 sys.stderr.write(CLEAR_LINE + line)
 
 
-def build(folder: pathlib.Path, target: str) -> int:
+def build(folder: pathlib.Path, *targets: str) -> int:
     """Returns ninja's exit status."""
     if status := run_ninja(folder, "build.ninja", on_silence=lambda: None):
         return status
-    progress = Progress(expected_seconds(list_steps(folder, target), RECORDED.read_text()), JOBS)
+    progress = Progress(expected_seconds(list_steps(folder, *targets), RECORDED.read_text()), JOBS)
     old_lines = set(read_log(folder))
     started, due = time.monotonic(), float(SILENT_SECONDS)
 
@@ -127,10 +127,11 @@ def build(folder: pathlib.Path, target: str) -> int:
             print(f"{CLEAR_LINE}== building: {progress.describe(ended, elapsed)}",
                   end="" if IS_TERMINAL else "\n", file=sys.stderr, flush=True)
 
-    status = run_ninja(folder, target, report)
+    status = run_ninja(folder, *targets, on_silence=report)
     if due > SILENT_SECONDS and status == 0:
         minutes, seconds = divmod(round(time.monotonic() - started), 60)
-        print(f"{CLEAR_LINE}== built {target} in {minutes} min {seconds} s", file=sys.stderr)
+        print(f"{CLEAR_LINE}== built {', '.join(targets)} in {minutes} min {seconds} s",
+              file=sys.stderr)
     return status
 
 
@@ -147,6 +148,6 @@ if __name__ == "__main__":
         RECORDED.write_text(format_times(read_log(pathlib.Path(sys.argv[2]))))
     else:
         try:
-            sys.exit(build(pathlib.Path(sys.argv[1]), sys.argv[2]))
+            sys.exit(build(pathlib.Path(sys.argv[1]), *sys.argv[2:]))
         except KeyboardInterrupt:  # ninja has got the signal, too, and says so
             sys.exit(130)

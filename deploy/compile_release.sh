@@ -46,7 +46,6 @@ record_profile() {
 exec 7>$folder/profile.lock
 flock --nonblock 7 || { print_step "waiting for another build in $folder"; flock 7; }
 
-install_missing make  # without it, g++ optimises across files on one core
 case ${RESALEHUB_PROFILE:-on} in
   off) set_mode "" ;;
   on)

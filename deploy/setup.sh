@@ -2,15 +2,17 @@
 # ./bench.sh, which source this file from the root folder.
 # Only the installation needs root, or sudo.
 
-# system_field NAME: prints a field of os-release(5), or nothing. RESALEHUB_OS_RELEASE names another
-# file than the system's.
+OS_RELEASE=${RESALEHUB_OS_RELEASE:-/etc/os-release}
+
+# system_field NAME: prints a field of os-release(5), or nothing.
 system_field() {
-  sed -n "s/^$1=//p" "${RESALEHUB_OS_RELEASE:-/etc/os-release}" 2>/dev/null | tr -d "\"'" || true
+  sed -n "s/^$1=//p" "$OS_RELEASE" 2>/dev/null | tr -d "\"'" || true
 }
 
-# The packages whose names differ between Debian 12 and 13. Other systems get the names of 13.
+# The packages whose names differ between Debian 12 and 13. Other systems get the names of 13, unless
+# they are derived from Debian 12.
 SYSTEM="$(system_field ID) $(system_field VERSION_ID)"
-if [ "$SYSTEM" = "debian 12" ]; then
+if [ "$SYSTEM" = "debian 12" ] || grep -qs '^12\.' "${OS_RELEASE%/*}/debian_version"; then
   BOOST_PACKAGE=libboost1.81-dev
   CARGO_PACKAGES="cargo-web rustc-web"
   CLIPPY_PACKAGE=rust-web-clippy
@@ -24,8 +26,9 @@ fi
 # clang-tidy 22 skips the system's headers, which halves the time for a file.
 CLANG_TIDY=clang-tidy-22
 
+# make is CMake's default, and lets g++ optimise a release across files on all cores.
 DEBIAN_PACKAGES="
-  ca-certificates g++ cmake ninja-build ccache mold
+  ca-certificates g++ cmake make ninja-build ccache mold
   libcaf-dev librocksdb-dev liblz4-dev $BOOST_PACKAGE nlohmann-json3-dev
   libspdlog-dev prometheus-cpp-dev libsodium-dev libcli11-dev libtomlplusplus-dev
   libstemmer-dev libicu-dev libwebp-dev libarchive-dev libzxcvbn-dev libcrypt-dev libpsl-dev
@@ -39,6 +42,16 @@ CARGO_MINOR_MIN=85
 # Only needed if there is no node, or one that is older than Debian 12's.
 NODE_PACKAGES="nodejs npm"
 NODE_MAJOR_MIN=18
+# What a system that is derived from Debian must offer. CAF 0.18 has another interface.
+NEEDED_VERSIONS="g++ >= 12
+cmake >= 3.25
+libboost-dev >= 1.81
+librocksdb-dev >= 7.8
+libcaf-dev >= 0.17.6
+libcaf-dev << 0.18
+python3 >= 3.11
+cargo >= 1.$CARGO_MINOR_MIN
+nodejs >= $NODE_MAJOR_MIN"
 # Only needed by the tests of the journal.
 TEST_PACKAGES=hledger
 # Only needed for tests/browser/.
@@ -74,24 +87,61 @@ install_packages() {
   if [ -f $stamp ] && [ "$(<$stamp)" = "$all" ]; then return; fi
   has_new_cargo || wanted+=" $CARGO_PACKAGES"
   has_new_node || wanted+=" $NODE_PACKAGES"
+  ! is_derived_from_debian ||
+    print_step "$(system_name) is untested: trying its packages in place of Debian's"
   install_missing $wanted
+  check_versions $wanted  # also if none was missing
   printf '%s' "$all" >$stamp
 }
 
-# fail_on_other_system PACKAGES: ends with advice, unless this is Debian 12 or 13.
-fail_on_other_system() {
-  case $SYSTEM in "debian 12" | "debian 13") return ;; esac
+system_name() {
   local name
   name=$(system_field PRETTY_NAME)
-  fail "Packages are installed only on Debian 12 and 13, and this system is ${name:-$(uname -s)}.
-These packages are missing, by their names in Debian 13:
-$(echo $1 | fold -s -w 96 | sed 's/^/  /')
+  echo "${name:-$(uname -s)}"
+}
+
+# Debian's later releases count, too. Its testing distribution has no version.
+is_derived_from_debian() {
+  [[ $(system_field ID_LIKE) =~ debian|ubuntu || $SYSTEM =~ ^debian\ (1[4-9])?$ ]]
+}
+
+# fail_with_container_advice TEXT
+fail_with_container_advice() {
+  fail "$1
 
 Use a container instead (deploy/container/Dockerfile). To start a market on http://localhost:8080:
   docker compose -f deploy/container/compose.yaml up --build
 To run the tests:
   docker run --rm --init --volume \"\$PWD:/checkout:ro\" debian:13 \\
     sh -c 'cp -r /checkout /source && cd /source && rm -rf build && ./test'"
+}
+
+# fail_on_other_system PACKAGES: ends with advice, unless this is Debian 12 or 13 or derived from it.
+fail_on_other_system() {
+  [[ $SYSTEM = debian\ 1[23] ]] || is_derived_from_debian || fail_with_container_advice \
+    "Packages are installed only on Debian 12 and 13 and their derivatives, and this system is $(system_name).
+These packages are missing, by their names in Debian 13:
+$(echo $1 | fold -s -w 96 | sed 's/^/  /')"
+}
+
+# check_versions PACKAGE...: on a system derived from Debian, ends with all packages that apt does
+# not offer, or that are installed or offered in a wrong version.
+check_versions() {
+  is_derived_from_debian || return 0
+  local package version name relation bound faults=""
+  for package in "$@"; do
+    # The first number is that of the installed version, if there is one. The epoch is left out.
+    version=$(LC_ALL=C apt-cache policy "$package" |
+      sed -nE 's/^  (Installed|Candidate): ([0-9]+:)?([0-9].*)/\3/p' | sed -n 1p)
+    [ -n "$version" ] || { faults+=$'\n'"  $package is not offered"; continue; }
+    while read -r name relation bound; do
+      [ "$name" != "$package" ] || dpkg --compare-versions "$version" "$relation" "$bound" ||
+        faults+=$'\n'"  $package has version $version, and must be ${relation/<</<} $bound"
+    done <<<"$NEEDED_VERSIONS"
+  done
+  [[ ! $faults =~ cargo|nodejs ]] ||
+    faults+=$'\nA newer cargo or node on the PATH, such as that of rustup, replaces its package.'
+  [ -z "$faults" ] || fail_with_container_advice "The packages of $(system_name) do not fit:$faults"
 }
 
 # Prints the address from which apt gets Debian. Labels are known only after `apt-get update`.
@@ -110,18 +160,26 @@ install_missing() {
   for package in "$@"; do is_installed "$package" || missing+=" $package"; done
   if [ -n "$missing" ]; then
     fail_on_other_system "$missing"
-    local as_root=()
-    [ "$(id -u)" = 0 ] || as_root=(sudo)
     print_step "installing packages:$missing"
+    local as_root=()
+    if [ "$(id -u)" != 0 ]; then
+      as_root=(sudo)
+      command -v sudo >/dev/null && sudo true ||
+        fail "Installing them needs root, and sudo is missing or has refused. Run this as root, and try again:
+  apt-get update && apt-get install --no-install-recommends$missing"
+    fi
     # apt fails while it runs for another script, so this waits for that script.
     ( flock 8
       "${as_root[@]}" apt-get update -qq
+      check_versions "$@"
       "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive \
         apt-get install -y -qq --no-install-recommends $missing >build/packages.log 2>&1 ||
         { tail -n 20 build/packages.log >&2; fail "apt-get failed; see build/packages.log"; }
     ) 8>build/packages.lock || exit
   fi
 }
+
+install_browser() { install_missing $BROWSER_PACKAGES; }
 
 # Installs Prism, which only the tests against Sendcloud's OpenAPI documents need.
 install_prism() {
@@ -218,14 +276,14 @@ configure() {
     { tail -n 30 "$folder/configure.log" >&2; fail "cmake failed; see $folder/configure.log"; }
 }
 
-# compile FOLDER TARGET: runs ninja, and shows its progress. If another script is building in the
+# compile FOLDER TARGET...: runs ninja, and shows its progress. If another script is building in the
 # folder, waits for it.
 compile() {
-  local folder=$1 target=$2
+  local folder=$1
   exec 9>"$folder/compile.lock"
   flock --nonblock 9 || { print_step "waiting for another build in $folder"; flock 9; }
   GLIBC_TUNABLES=$HUGE_PAGES \
-    /usr/bin/python3 deploy/build_progress.py "$folder" "$target" || fail "the build failed"
+    /usr/bin/python3 deploy/build_progress.py "$@" || fail "the build failed"
   exec 9>&-
 }
 

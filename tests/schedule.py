@@ -11,7 +11,7 @@ import typing
 
 RECORDED = pathlib.Path(__file__).with_name("job_times.txt")
 HEADING = """\
-# Seconds of wall time and of processor time of each job. After a whole run of ./test, this makes
+# Seconds of wall time and of processor time of each job. After a run of `./test all`, this makes
 # them the schedule: cp build/test-results/times.txt tests/job_times.txt
 """
 # A job works in bursts, and may have waited for a core while it was measured. So it is given more
@@ -69,13 +69,17 @@ class Queue:
                 taken.append(job)
         return taken
 
-    def run(self, run_job):
-        """Calls `run_job` for each job in a thread. Yields each job with the result as it ends."""
+    def run(self, run_job, may_start=lambda: True):
+        """Calls `run_job` for each job in a thread. Yields each job with the result as it ends.
+        Once `may_start` returns false, only the running jobs are finished."""
         futures = {}
         threads = int(self.cores / CORES_MIN) + self.cores
         with concurrent.futures.ThreadPoolExecutor(threads) as workers:
-            while self.waiting or self.running:
-                futures |= {workers.submit(run_job, job): job for job in self.take_fitting()}
+            while True:
+                if may_start():
+                    futures |= {workers.submit(run_job, job): job for job in self.take_fitting()}
+                if not futures:
+                    return
                 ended = next(concurrent.futures.as_completed(futures))
                 self.running.remove(futures[ended])
                 yield futures.pop(ended), ended.result()

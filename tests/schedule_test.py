@@ -63,6 +63,12 @@ def test_all_jobs_that_fit_run_at_once_and_each_result_is_returned():
         "short": "SHORT", "waits": "WAITS", "waits too": "WAITS TOO", "seeds 1": "SEEDS 1"}
 
 
+def test_when_the_time_is_up_the_running_jobs_end_and_no_other_starts():
+    answers = iter([True])
+    ended = queue_of("short", "waits", "waits too", cores=1).run(id, lambda: next(answers, False))
+    assert {job.name for job, _ in ended} == {"waits", "waits too"}
+
+
 def test_times_are_read_as_they_were_written():
     assert schedule.read_times(schedule.format_times(TIMES)) == TIMES
     assert len(schedule.read_times(schedule.RECORDED.read_text())) > 100

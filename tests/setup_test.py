@@ -12,6 +12,9 @@ import pytest
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 DEBIAN_12 = 'ID=debian\nVERSION_ID="12"\n'
 DEBIAN_13 = 'ID=debian\nVERSION_ID="13"\n'
+UBUNTU = 'ID=ubuntu\nID_LIKE=debian\nPRETTY_NAME="Ubuntu"\n'
+APT_CACHE = """case $2 in "$PACKAGE") ;; libcaf-dev) VERSION=0.17.6-1 ;; *) VERSION=99 ;; esac
+printf '%s:\\n  Installed: (none)\\n  Candidate: %s\\n' $2 $VERSION"""
 
 
 @pytest.fixture
@@ -26,8 +29,9 @@ def run_on(tmp_path):
     calls = tmp_path / "calls"
     calls.touch()
     record = f'echo "$@" >>{calls}'
-    programs = {"apt-get": record, "cmake": record, "sudo": 'exec "$@"', "ninja": "",
-                "dpkg-query": "exit 1", "cargo": "exit 127", "node": "exit 127"}
+    programs = {"apt-get": record, "cmake": record, "sudo": 'exec ${SUDO:-"$@"}', "ninja": "",
+                "dpkg-query": "exit 1", "cargo": "exit 127", "node": "exit 127",
+                "id": "echo 1000", "apt-cache": APT_CACHE}
     for name, text in programs.items():
         (tmp_path / "bin" / name).write_text(f"#!/bin/sh\n{text}\n")
         (tmp_path / "bin" / name).chmod(0o755)
@@ -66,6 +70,33 @@ def test_another_system_is_told_what_is_missing_and_how_to_use_a_container(run_o
     assert (ended.returncode, words) == (2, set())
     assert f"this system is {name}." in ended.stderr and "ca-certificates" in ended.stderr
     assert "docker compose -f deploy/container/compose.yaml up" in ended.stderr
+
+
+@pytest.mark.parametrize("base, boost", [("trixie/sid", "libboost-dev"),
+                                         ("12.5", "libboost1.81-dev")])
+def test_a_derived_system_gets_its_own_packages_and_a_warning(run_on, tmp_path, base, boost):
+    (tmp_path / "debian_version").write_text(base)
+    ended, words = run_on(UBUNTU, "./run --build")
+    assert ended.returncode == 0 and "Ubuntu is untested" in ended.stderr
+    assert {"install", boost, "Ninja"} <= words
+
+
+@pytest.mark.parametrize("package, version, advice", [
+    ("g++", "4:11.2.0-1", "g++ has version 11.2.0-1, and must be >= 12"),
+    ("libcaf-dev", "1.0.2", "libcaf-dev has version 1.0.2, and must be < 0.18"),
+    ("cargo", "1.75.0", "rustup"),
+    ("mold", "(none)", "mold is not offered"),
+])
+def test_nothing_is_installed_if_a_package_does_not_fit(run_on, package, version, advice):
+    ended, words = run_on(UBUNTU, "./run --build", PACKAGE=package, VERSION=version)
+    assert (ended.returncode, words) == (2, {"update", "-qq"})
+    assert advice in ended.stderr and "docker compose" in ended.stderr
+
+
+def test_without_sudo_the_command_for_root_is_printed_before_any_work(run_on):
+    ended, words = run_on(DEBIAN_12, "./run", SUDO="false")
+    assert (ended.returncode, words) == (2, set())
+    assert "needs root" in ended.stderr and "--no-install-recommends ca-cert" in ended.stderr
 
 
 @pytest.mark.parametrize("options, start", [

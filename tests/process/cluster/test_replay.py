@@ -10,6 +10,7 @@ import pytest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 HERE = pathlib.Path(os.environ.get("RESALEHUB_BINARY", ROOT / "build" / "resalehub")).parent
+NEEDS = ["simulation", "simulation_breakable"]
 SEEDS = (5, 8)  # clusters of three and five nodes, with many kinds of faults
 
 

@@ -10,6 +10,7 @@ from harness.cluster import fetch, reserve_ports
 from harness.node import binary, clean_environment
 from harness.waiting import wait_until
 
+NEEDS = ["counters"]
 PROGRAM = pathlib.Path(binary()).parent / "examples" / "counters" / "counters"
 
 
