@@ -10,7 +10,8 @@ include(cmake/compiler.cmake)
 include(cmake/precompiled_headers.cmake)
 include(cmake/unity.cmake)
 
-# The product. Each folder uses only the folders above it.
+# The product. Each folder uses only the folders above it. cluster/ also builds rust/, and gateway/
+# the shop in web/.
 add_subdirectory(base)
 add_subdirectory(config)
 add_subdirectory(storage)

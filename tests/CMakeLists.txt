@@ -1,5 +1,6 @@
 # Of the copies of an inline function, such as std::string::append, mold keeps the first. So a test
-# names the product's optimised libraries before its own code, too.
+# names the product's optimised libraries before its own code, too. That saves over a third of the
+# time of the Catch2 tests.
 if(MOLD)
   string(REPLACE "<OBJECTS>" "<LINK_LIBRARIES> <OBJECTS>"
          CMAKE_CXX_LINK_EXECUTABLE "${CMAKE_CXX_LINK_EXECUTABLE}")

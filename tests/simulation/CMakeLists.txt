@@ -198,8 +198,9 @@ forward_headers(base base/encoding)
 forward_headers(cluster/node cluster/node/moves)
 target_include_directories(resalehub_kit PUBLIC ${old_includes})
 add_executable(kit_test example/account_test.cpp kit/kit_test.cpp
-  old_kit/account.cpp old_kit/account_test.cpp old_kit/old_calls_test.cpp)
-split_into_units(kit_test "old=/old_kit/" "example=/example/")
+  old_kit/account.cpp old_kit/account_test.cpp old_kit/old_calls_test.cpp
+  ../../examples/counters/counter.cpp ../../examples/counters/counter_test.cpp)
+split_into_units(kit_test "old=/old_kit/" "example=/example/" "counters=/counters/")
 target_link_libraries(kit_test PRIVATE resalehub_test_main resalehub_kit)
 # The example of each release must pass with today's kit. `kit_test` runs those that equal today's.
 file(GLOB releases CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/releases/*.tar.xz)
