@@ -92,7 +92,7 @@ def catch_cases(source):
 def catch_filter(sources, name):
     """Returns the specs of Catch2 that select the tests with this title, tag, file or folder. The
     hidden cases, which other tests start, are left out of a file."""
-    specs = []
+    specs, wanted_tags = [], name.lower().strip("[]").split("][")
     escaped = re.sub(r'([\\,\[\]"])', r"\\\1", name)
     for source in sources:
         file = f"[#{source.stem}]"
@@ -101,7 +101,7 @@ def catch_filter(sources, name):
             continue
         if any(name.lower() in title for title, _ in catch_cases(source)):
             specs.append(f"{file}*{escaped}*")
-        if any(f"[{name.strip('[]').lower()}]" in tags for _, tags in catch_cases(source)):
+        if any(all(f"[{one}]" in tags for one in wanted_tags) for _, tags in catch_cases(source)):
             specs.append(f"{file}[{name.strip('[]')}]")
     return specs
 
@@ -143,7 +143,7 @@ def pytest_selection(path, text, name):
     if names_path(file, path):
         return [f"{ROOT / path}{separator}{test}"]
     words = re.findall(r"\w+", name.lower())
-    if not words or separator or "/" in name:
+    if not words or separator or "/" in name or name.startswith("["):
         return None
     # Each head is the name of a test with its decorators.
     heads = re.findall(r"^(?:@.*\n(?:[ \])].*\n)*)*def test_\w+", text, flags=re.M)

@@ -75,6 +75,13 @@ def test_every_catch_case_is_known_before_the_build():
         assert len(jobs.catch_cases(source)) == len(re.findall(r"TEST_CASE\w*\(", file.read_text()))
 
 
+def test_every_python_file_with_tests_is_a_job_and_the_reverse():
+    files = {one.relative_to(jobs.ROOT) for one in jobs.ROOT.glob("tests/**/*.py")
+             if "node_modules" not in one.parts and re.search(r"^def test_", one.read_text(), re.M)}
+    files.remove(pathlib.Path("tests/runner.py"))  # its test_environment is no test
+    assert files == {job.sources[0] for job in jobs.pytest_jobs("", "", FOLDER)}
+
+
 def test_planted_bugs_exist_and_run_without_sanitizers():
     table = (jobs.ROOT / "base" / "bugs.inc").read_text()
     variants = [job.name.split()[1] for job in jobs.broken_jobs(FOLDER, "", "", FOLDER)]
@@ -111,7 +118,7 @@ def test_each_line_of_the_quick_list_names_a_job_and_each_area_has_one():
 
 def test_the_jobs_of_changed_files_come_first_and_then_those_of_their_areas():
     changed = {f"tests/{COUPONS}", "actors/money/payout.cpp", "storage/keys.hpp",
-               "docs/market/a.md"}
+               "docs/market/tour.md"}
     files, areas, others = ({job.name for job in part} for part in levels.by_urgency(
         find("").values(), set(map(pathlib.Path, changed))))
     assert files == {COUPONS}

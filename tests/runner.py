@@ -86,7 +86,7 @@ def stop_jobs_and_exit(number, _):
     """Each job has its own session, so a signal from the terminal does not reach it."""
     stopping.set()
     for process in list(job_processes):
-        process.kill()  # `run` then ends the rest of its group
+        kill_group(process)
     sys.exit(128 + number)
 
 
@@ -112,7 +112,8 @@ def run(job, environment, deadline=math.inf):
         except subprocess.TimeoutExpired:
             status = "timeout"
         finally:
-            end_group(process)
+            kill_group(process)
+            process.wait()
             job_processes.remove(process)
         printed.seek(0)
         text = printed.read()
@@ -123,13 +124,12 @@ def run(job, environment, deadline=math.inf):
     return outcome, schedule.Times(time.monotonic() - started, float(measured.read_text() or 0))
 
 
-def end_group(process):
+def kill_group(process):
     """Kills the job and all processes that it has started."""
     try:
         os.killpg(process.pid, signal.SIGKILL)
     except ProcessLookupError:
         pass
-    process.wait()
 
 
 def sanitizer_reports(output):
@@ -180,7 +180,7 @@ def prepare(jobs, folder, deadline):
 
 def choose_rounds(folder, sanitizer, name, output):
     """Returns lists of jobs. Each is built and run before the next one."""
-    if name not in ("", "all", "rest"):
+    if name not in ("", "quick", "all", "rest"):
         return [find(folder, sanitizer, name, output)]
     every = find(folder, sanitizer, "", output)
     if name == "rest":
@@ -209,13 +209,16 @@ def main(folder, sanitizer, name, seconds=math.inf):
         total.failed += 1
         print(report, end="\n\n")
     if left_out := [job.name for jobs in rounds for job in jobs if job.name not in times]:
-        print(f"Jobs left out because the time was up: {len(left_out)}", *left_out, sep="\n  ")
+        print("The time was up before these jobs:", *left_out, sep="\n  ")
+        changed = sum(job.name not in times for job in rounds[0])
+        print(f"NOT RUN: {len(left_out)} of {sum(map(len, rounds))} jobs, {changed} of them "
+              "recently changed. `./test rest` runs them all.")
     elif deadline < math.inf:
         print("No job was left out.")
-    if not name:
+    if name in ("", "quick"):
         print("These were the quick tests. `./test all` runs all, and `./test NAME` any of them.")
     if total.skipped:
-        print(f"{total.skipped} skipped")
+        print(f"{total.skipped} skipped" + ("" if total.passed + total.failed else ", none ran"))
     elif total.passed + total.failed == 0 and not left_out:
         print(f"nothing matches {name!r}; see ./test --help")
     print(f"{total.passed} passed, {total.failed} failed")

@@ -189,8 +189,8 @@ def test_a_further_job_is_built_and_decides_the_status(run_rest, tmp_path, faile
 
 @pytest.mark.parametrize("seconds", [0, 0.3])
 def test_the_deadline_ends_the_build_and_the_left_jobs_are_listed(run_rest, seconds):
-    assert run_rest("0 passed, 1 failed", seconds, build="tail -f /dev/null") == (
-        0, "Jobs left out because the time was up: 1\n  further\n0 passed, 0 failed\n")
+    status, printed = run_rest("0 passed, 1 failed", seconds, build="tail -f /dev/null")
+    assert status == 0 and "  further\nNOT RUN: 1 of 1 jobs" in printed
 
 
 def test_a_failed_build_of_a_further_job_fails_the_run(run_rest):
