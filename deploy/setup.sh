@@ -42,7 +42,7 @@ CARGO_MINOR_MIN=85
 # Only needed if there is no node, or one that is older than Debian 12's.
 NODE_PACKAGES="nodejs npm"
 NODE_MAJOR_MIN=18
-# What a system that is derived from Debian must offer. CAF 0.18 has another interface.
+# A system derived from Debian must offer these versions. CAF 0.18 has an incompatible interface.
 NEEDED_VERSIONS="g++ >= 12
 cmake >= 3.25
 libboost-dev >= 1.81
