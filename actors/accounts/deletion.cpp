@@ -83,8 +83,7 @@ result<decision<event>> handle(const state& s, const cancel& c, const context& c
   if (s.phase == phase::none) return decision<event>{};
   TRY_VOID(table.next(s.phase, c, role::owner));
   decision<event> d{.events = {cancelled{}}, .effects = {cancel_timer{timer_name}}};
-  // In a closed market the gateway ends the vacation, because it knows whether the person may list.
-  if (!ctx.settings || ctx.settings->membership() == nullptr)
+  if (!ctx.settings || ctx.settings->membership() == nullptr || c.may_list.value_or(false))
     d.effects.emplace_back(send_to(vacation::derive_id(s.person), vacation::end{}));
   return d;
 }

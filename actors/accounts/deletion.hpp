@@ -46,7 +46,9 @@ struct request {  ///< Sent by the user. A repetition keeps the first due time.
   milliseconds grace_ms;
   milliseconds quiet_ms;
 };
-struct cancel {};  ///< Sent by the user.
+struct cancel {                         ///< Sent by the user.
+  since_format<9, bool> may_list = {};  ///< a closed market admits the person as a seller
+};
 /// Sent by an operator. It skips the grace period, and repeats an erasure that is complete.
 struct erase_now {
   milliseconds quiet_ms;
@@ -54,6 +56,7 @@ struct erase_now {
 struct proceed {};      ///< Sent by the timer.
 struct erase_again {};  ///< See `repeat_erasure`.
 RESALEHUB_DESCRIBE(request, grace_ms, quiet_ms)
+RESALEHUB_DESCRIBE(cancel, may_list)
 RESALEHUB_DESCRIBE(erase_now, quiet_ms)
 
 // -- events ---------------------------------------------------------------------------------------

@@ -78,7 +78,7 @@ result<decision<event>> handle(const state& s, const auctions::note_bid& c, cons
   return d;
 }
 
-/// A suspension is meant to end, so it leaves the bids. The gateway reports a removed member.
+/// A suspension is meant to end, so it leaves the bids. The account reports a removed member.
 result<decision<event>> handle(const state& s, const departure::report_standing& c,
                                const context& ctx) {
   if (!ctx.is_from(sent_by::gateway) && departure::person_of(ctx.caller) != person_of(ctx))
@@ -104,7 +104,7 @@ void apply_event(state& s, const all_removed&) {
 
 RESALEHUB_SENDERS(sent<admit>{sent_by::person},
                   sent<auctions::note_bid>{sent_by::entity<listing_id>},
-                  sent<departure::report_standing>{sent_by::gateway |
+                  sent<departure::report_standing>{sent_by::gateway | sent_by::person |
                                                    sent_by::entity<departure::departure_id>})
 
 RESALEHUB_DECIDE_BY_HANDLE()

@@ -1,6 +1,7 @@
 #include "actors/market/market.hpp"
 
 #include "actors/accounting/billing.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/market/invoice_settings.hpp"
@@ -120,6 +121,8 @@ result<decision<event>> handle(const state& s, const announcement::notify_page& 
 }
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
+  if (const auto outcome = user::reply_after_grant(c))
+    return decision<event>{.deferred_replies = {*outcome}};
   if (!is_latest(s, announcement::page_of(c))) return decision<event>{};
   auto step = announcement::notify_people(s.notified, c, ctx.now);
   return decision<event>{.events = {step.events.begin(), step.events.end()},
@@ -137,10 +140,16 @@ result<decision<event>> handle(const state& s, const add_picture& c, const conte
                                                .value = packed(c.picture)}}};
 }
 
-result<decision<event>> handle(const state& s, const claim_ownership& c, const context&) {
-  if (s.first_owner == c.owner) return decision<event>{};
-  if (s.first_owner) return problem{code::gone, "This market has an owner already."};
-  return decision<event>{.events = {ownership_claimed{c.owner}}};
+result<decision<event>> handle(const state& s, const claim_ownership& c, const context& ctx) {
+  if (s.first_owner && *s.first_owner != c.owner)
+    return problem{code::gone, "This market has an owner already."};
+  decision<event> d;
+  if (!s.first_owner) d.events.emplace_back(ownership_claimed{c.owner});
+  if (!c.session) return d;
+  const user::take_role grant{.role = staff_role::administrator, .session = *c.session};
+  d.effects.emplace_back(user::grant_role(c.owner, grant, ctx.request));
+  d.reply.content = reply_deferred{};
+  return d;
 }
 
 result<decision<event>> handle(const state&, const note_import&, const context&) {

@@ -99,6 +99,8 @@ struct add_picture {
 /// used a link before.
 struct claim_ownership {
   user_id owner;
+  /// With the owner's session, the market sends the role, and the reply waits for the answer.
+  since_format<9, std::uint64_t> session = {};
 };
 /// Sent by an operator at the start of `market import`. It only leaves an entry in the audit log.
 struct note_import {};
@@ -120,7 +122,7 @@ struct start_fees {
 RESALEHUB_DESCRIBE(start_fees, revision, document)
 RESALEHUB_DESCRIBE(save, document, author, changed, restored)
 RESALEHUB_DESCRIBE(add_picture, hash, picture)
-RESALEHUB_DESCRIBE(claim_ownership, owner)
+RESALEHUB_DESCRIBE(claim_ownership, owner, session)
 RESALEHUB_DESCRIBE(set_throwaway_domains, buckets)
 
 // -- events ---------------------------------------------------------------------------------------

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -38,7 +39,13 @@ result<decision<event>> handle(const state& s, const issue& c, const context& ct
 result<decision<event>> handle(const state& s, const redeem& c, const context& ctx) {
   if (!is_open_for(s, c.person, ctx.now)) return ended_problem();
   if (has_counted(s, c.person)) return decision<event>{};
-  return decision<event>{.events = {redeemed{c.person}}};
+  decision<event> d{.events = {redeemed{c.person}}};
+  if (has_format<9>(ctx.format)) {
+    auto admission = send_to(c.person, user::join_by_invitation{s.details.id});
+    admission.is_idempotent = true;
+    d.effects.emplace_back(std::move(admission));
+  }
+  return d;
 }
 
 result<decision<event>> handle(const state& s, const revoke&, const context&) {

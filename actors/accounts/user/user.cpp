@@ -21,6 +21,7 @@
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/staff_list.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/market.hpp"
 #include "actors/staff/troubles.hpp"
 #include "actors/trade/cart.hpp"
 #include "base/encoding/json.hpp"
@@ -113,9 +114,11 @@ decision_result handle(const state& s, const sign_up& c, const context& ctx) {
           send_to(email_claim::derive_id(email, ctx.parts), email_claim::claim{s.version}, tag)}};
 }
 
-/// Handles the answer of the entity email_claim, or a page of the staff.
+/// Handles the answer of the entity email_claim or of an invited person, or a page of the staff.
 decision_result handle(const state& s, const receive_answer& c, const context& ctx) {
   if (const auto topic = alert_topic_of(c)) return alert_administrators(s, *topic, c);
+  if (const auto outcome = reply_after_grant(c))
+    return decision<event>{.deferred_replies = {*outcome}};
   if (s.sign_in.pending && c.tag == to_text(s.sign_in.pending->claim))
     return finish_claim(s, c, ctx);
   if (s.phase != phase::registering || c.tag != s.waiting.tag)  // a repeated or outdated answer
@@ -344,7 +347,9 @@ RESALEHUB_SENDERS(
     sent<name_customer>{sent_by::entity<invoice_series_id>},
     sent<name_supplier>{sent_by::entity<tax_record::tax_record_id>},
     sent<sign_up, open_session, refresh, use_ticket, note_key_use, reset_password, rehash_password,
-         allow_enrolment, report_change, join_by_invitation>{sent_by::gateway},
+         allow_enrolment, report_change, redeem_invitation>{sent_by::gateway},
+    sent<join_by_invitation>{sent_by::gateway | sent_by::entity<member_invitation_id>},
+    sent<take_role>{sent_by::person | sent_by::entity<market::market_id>},
     sent<end_session>{sent_by::person | sent_by::gateway},
     sent<adopt, adopt_deleted, adopt_into, adopt_seller>{sent_by::operator_},
     sent<set_roles, reset_factors>{sent_by::staff_or_operator},

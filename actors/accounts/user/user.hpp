@@ -645,7 +645,8 @@ RESALEHUB_PROTOCOL(
                  remove_passkey, reset_password, rehash_password, note_export, alert, adopt,
                  adopt_deleted, adopt_into, adopt_seller, adopt_cart, add_app, remove_app,
                  prove_app_code, prove_passkey, reset_factors, allow_enrolment, report_change,
-                 note_completed_order, end_invitation, confirm_viewer>,
+                 note_completed_order, end_invitation, confirm_viewer, redeem_invitation,
+                 take_role>,
         internal_reply<staff_invitation, invite_staff>,
         internal_reply<member_profile, request_membership, join_by_invitation, decide_membership>>,
     query_list<

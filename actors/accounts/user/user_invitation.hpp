@@ -5,6 +5,7 @@
 
 #include "actors/accounts/access_rights.hpp"
 #include "actors/entity/entity.hpp"
+#include "actors/entity/ids.hpp"
 
 namespace resalehub::user {
 
@@ -29,6 +30,21 @@ struct end_invitation {  ///< Uses or withdraws an invitation. Refused unless it
   std::string id;
   static constexpr std::uint32_t since_format = 8;
 };
+/// Sent by the gateway to the inviter, who ends the invitation and sends `take_role`. The reply
+/// waits for the answer to that command.
+struct redeem_invitation {
+  std::string id;
+  user_id invited;
+  std::uint64_t session;
+  static constexpr std::uint32_t since_format = 9;
+};
+/// Sent by the inviter's account, or by the market to its first owner. Refused if the person has
+/// another role.
+struct take_role {
+  staff_role role;
+  std::uint64_t session;  ///< may enrol the first factor
+  static constexpr std::uint32_t since_format = 9;
+};
 struct list_invitations {
   static constexpr std::uint32_t since_format = 8;
 };
@@ -40,6 +56,13 @@ RESALEHUB_DESCRIBE(staff_invitation, id, role, expires_at)
 RESALEHUB_DESCRIBE(staff_invitation_list, data)
 RESALEHUB_DESCRIBE(invite_staff, id, role)
 RESALEHUB_DESCRIBE(end_invitation, id)
+RESALEHUB_DESCRIBE(redeem_invitation, id, invited, session)
+RESALEHUB_DESCRIBE(take_role, role, session)
 RESALEHUB_DESCRIBE(invitations_set, open)
+
+/// Returns the delivery of a role, for a decision that defers its reply to the request `waiting`.
+send grant_role(const user_id& to, const take_role& grant, const request_id& waiting);
+/// Returns the reply to that request, or nothing if this is the answer to another delivery.
+std::optional<deferred_reply> reply_after_grant(const receive_answer& c);
 
 }  // namespace resalehub::user

@@ -43,7 +43,7 @@ struct request_membership {  ///< Sent by the user. Refused once staff have decl
   membership_note note;
   static constexpr std::uint32_t since_format = 8;
 };
-struct join_by_invitation {  ///< Sent by the gateway after the invitation has counted the person.
+struct join_by_invitation {  ///< Sent by the invitation, and repeated by the gateway.
   member_invitation_id invitation;
   static constexpr std::uint32_t since_format = 8;
 };

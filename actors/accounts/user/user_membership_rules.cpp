@@ -1,5 +1,6 @@
 #include "actors/accounts/user/user_membership_rules.hpp"
 
+#include "actors/auctions/bidder.hpp"
 #include "actors/catalog/vacation.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
@@ -97,6 +98,10 @@ result<decision<event>> handle(const state& s, const decide_membership& c, const
   // Unlike a restriction, the seller can end this pause once the market lets them list again.
   if (c.status == removed && s.is_seller)
     d.effects.emplace_back(send_to(vacation::derive_id(s.id), vacation::start{}));
+  // A removed person could not pay for a win, so their bids go as after a ban.
+  if (c.status == removed && has_format<9>(ctx.format))
+    d.effects.emplace_back(send_to(
+        bidder::derive_id(s.id), departure::report_standing{.standing = account_standing::banned}));
   return d;
 }
 

@@ -3,6 +3,7 @@
 #include "actors/accounts/deletion.hpp"
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/payout_hold.hpp"
+#include "actors/auctions/bidder.hpp"
 #include "actors/ports/messaging.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
@@ -630,6 +631,37 @@ TEST_CASE("invitations to the staff are limited, work once, and end with a reset
   owner.when(gateway_caller, end_invitation{"0"}).refused(code::not_found);
   owner.after(operator_caller, reset_factors{5});
   owner.when(gateway_caller, end_invitation{"1"}).refused(code::not_found);
+}
+
+TEST_CASE("the inviter delivers the role, and replies when the invited account has answered") {
+  auto owner = active().after(operator_caller, set_roles{{staff_role::administrator}});
+  owner.after(staff_caller, invite_staff{"0", staff_role::support});
+  const redeem_invitation use{"0", bob, 3};
+  const auto deliveries = owner.when(gateway_caller, use).is_deferred().effects<send>();
+  REQUIRE(deliveries.size() == 1);
+  CHECK(deliveries[0].command == pack_command(take_role{staff_role::support, 3}));
+  owner.after(gateway_caller, use);
+  owner.when(gateway_caller, use).refused(code::not_found);
+  const auto answered = owner.when(ann, receive_answer{.tag = deliveries[0].tag, .value = {}});
+  CHECK(answered.made().deferred_replies.at(0).request.bytes == nth_request(1).bytes);
+}
+
+TEST_CASE("a delivered role needs no live session, and replaces no other role") {
+  const take_role grant{staff_role::support, 1};
+  active().when(ann, grant).refused(code::not_found);
+  active().when(bob, grant).then_a<enrolment_allowed, roles_set>();
+  active().when(bob, take_role{staff_role::support, 9}).then_a<roles_set>();
+  active().after(bob, grant).when(bob, grant).then();
+  active()
+      .after(bob, grant)
+      .when(bob, take_role{staff_role::moderator, 1})
+      .refused(code::already_exists);
+}
+
+TEST_CASE("the account of a removed member reports to its bidder") {
+  const auto d = active().when(staff_caller, decide_membership{membership_status::removed});
+  const entity_id bids = bidder::derive_id(ann);
+  CHECK(std::ranges::count(d.effects<send>(), bids, &send::to) == 1);
 }
 
 TEST_CASE("golden bytes of user events decode") {

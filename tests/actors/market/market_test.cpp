@@ -126,6 +126,12 @@ TEST_CASE("all commands of the market in all phases") {
         "claim_ownership: not_found not_found\n");
 }
 
+TEST_CASE("the market delivers the role of its first owner") {
+  const claim_ownership claim{.owner = nth<user_id>(1), .session = std::uint64_t{1}};
+  const auto d = given_market{derive_id({})}.when(gateway_caller, claim);
+  CHECK(d.is_deferred().effects<send>().size() == 1);
+}
+
 TEST_CASE("random commands never change the first owner, and count each revision once") {
   const std::vector<std::pair<entity_id, command>> commands{
       {staff_caller, save_with_logo()},
