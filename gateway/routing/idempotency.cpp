@@ -40,6 +40,45 @@ constexpr std::pair<std::string_view, std::string_view> newer_fields[] = {
     {"/v1/listings", "product_safety"},
 };
 
+/// Routes whose pattern starts like this ignore a key that they do not require.
+constexpr std::string_view keyless_routes[] = {
+    // Each attempt must check its password, code or challenge, or makes a secret that is not
+    // stored.
+    "/v1/auth/otp",
+    "/v1/auth/verify-email",
+    "/v1/auth/reauthenticate",
+    "/v1/auth/second-factor/",
+    "/v1/me/passkey-challenge",
+    "/v1/me/authenticator-key",
+    "/v1/ws/tickets",
+    "/admin/invitations",
+    "/admin/owner-link",
+    "/admin/join-tokens",
+    "/admin/users/{id}/reset-second-factor",
+    "/v1/admin/users/{id}/reset-second-factor",
+    "/v1/admin/market/connections",
+    "/v1/admin/market/credentials-key",
+    // One request sends many commands of one type, and running it again completes the work.
+    "/admin/import/",
+    "/admin/market/import/",
+    "/admin/places",
+    "/v1/admin/places",
+    "/v1/admin/listing-moves",
+    // These routes operate the cluster.
+    "/admin/backups",
+    "/admin/entities/",
+    "/admin/fault",
+    "/admin/format",
+    "/admin/log",
+    "/admin/nodes",
+    "/admin/partitions",
+    "/admin/purge",
+    "/admin/replicas",
+    "/admin/resizing",
+    "/admin/restore",
+    "/v1/admin/market/trial",
+};
+
 }  // namespace
 
 result<std::string> idempotency_key_of(const http_request& request) {
@@ -64,6 +103,13 @@ request_id idempotent_request_id_of(const idempotency_scope& scope, std::string_
   operation += ' ';
   operation += scope.pattern;
   return derive_request_id(caller, operation, scope.path, key);
+}
+
+bool takes_optional_key(const route& row) {
+  if (row.at.method == http_method::get || row.key == idempotency_key_rule::required) return false;
+  if (row.caller == access::anonymous && row.served_on != listener::admin) return false;
+  return std::ranges::none_of(
+      keyless_routes, [&](std::string_view start) { return row.at.pattern.starts_with(start); });
 }
 
 std::string without_unset_newer_fields(std::string_view pattern, std::string canonical_body) {

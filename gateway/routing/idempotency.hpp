@@ -10,6 +10,7 @@
 #include "base/id.hpp"
 #include "base/result.hpp"
 #include "gateway/auth/secrets.hpp"
+#include "gateway/routing/route.hpp"
 #include "gateway/server/http_message.hpp"
 
 namespace resalehub {
@@ -27,6 +28,9 @@ struct idempotency_scope {
   std::string_view path;
 };
 request_id idempotent_request_id_of(const idempotency_scope& scope, std::string_view key);
+
+/// Returns true if the route honours an Idempotency-Key without requiring one.
+bool takes_optional_key(const route& row);
 
 /// Removes from the canonical body of a route those unset fields that the previous version lacks,
 /// so that a retry after an upgrade has the fingerprint of its first attempt.

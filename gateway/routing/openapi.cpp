@@ -9,6 +9,7 @@
 #include "base/encoding/json.hpp"
 #include "base/encoding/schema.hpp"
 #include "base/text.hpp"
+#include "gateway/routing/idempotency.hpp"
 #include "gateway/routing/openapi_examples.hpp"
 
 namespace resalehub {
@@ -130,6 +131,12 @@ std::string parameters_of(const route& row, const api_resource& group) {
         out, R"({"in":"header","name":"If-None-Match","description":)"
              R"("The ETag of the version that you have. If it is still the current one, the )"
              R"(response is 304 without a body.","schema":{"type":"string"}})");
+  // It comes last, because generated clients may take their arguments by position.
+  if (takes_optional_key(row))
+    append_comma_separated(
+        out, R"({"in":"header","name":"Idempotency-Key","description":)"
+             R"("A new value for each operation, such as a UUID. The same request with the same )"
+             R"(value takes effect once.","schema":{"type":"string"}})");
   return out;
 }
 
@@ -281,6 +288,7 @@ std::vector<code> problem_codes_of(const route& row) {
   if (row.key == idempotency_key_rule::required)
     out.insert({code::idempotency_key_required, code::idempotency_key_reused,
                 code::idempotency_in_progress});
+  if (takes_optional_key(row)) out.insert(code::idempotency_in_progress);
   if (row.at.method != http_method::get)
     out.insert({code::insufficient_storage, code::version_conflict});
   if (row.handler.body != nullptr)

@@ -1,6 +1,7 @@
 #include "gateway/routing/request_context.hpp"
 
 #include "actors/runtime/feed/audit_log.hpp"
+#include "actors/runtime/host/request_gate.hpp"
 #include "gateway/routing/cursor.hpp"
 #include "gateway/routing/list_page.hpp"
 
@@ -23,6 +24,12 @@ std::string staff_request_of(const request_context& context) {
   return packed(sent);
 }
 
+task<result<answer>> note_replay(task<result<answer>> sent, bool& is_replay) {
+  auto response = co_await std::move(sent);
+  is_replay = response && response->replayed;
+  co_return response;
+}
+
 }  // namespace
 
 void request_context::add_caller(request_envelope& to) const {
@@ -36,6 +43,27 @@ void request_context::add_caller(request_envelope& to) const {
   to.mode = request_mode::keyed;
   to.id = idempotent_request;
   to.fingerprint = fingerprint;
+}
+
+/// The id leaves out the command's fields, because a retry may have read other values for them.
+void request_context::add_optional_key(request_envelope& to) const {
+  if (to.mode != request_mode::command || optional_key_id.is_none() || to.to.is_none()) return;
+  to.mode = request_mode::keyed;
+  to.id = derive_request_id(packed(optional_key_id), to_text(to.to), type_in(to.body));
+}
+
+task<result<answer>> request_context::send_envelope(request_envelope sent) const {
+  if (sent.mode != request_mode::keyed || optional_key_id.is_none())
+    return loop.entities->send(std::move(sent));
+  return note_replay(loop.entities->send(std::move(sent)), is_replay);
+}
+
+handler_result request_context::replay_or_refuse(const problem& refusal) const {
+  if (refusal.status() == 401 || refusal.status() >= 500) co_return refusal;
+  auto lookup = lookup_after_refusal->request;
+  auto stored = co_await relay_reply(std::move(lookup), lookup_after_refusal->read);
+  if (stored || stored.problem().retryable()) co_return stored;
+  co_return refusal;
 }
 
 request_envelope request_context::make_request(entity_id to, request_mode mode,

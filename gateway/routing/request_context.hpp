@@ -38,6 +38,12 @@ result<document_ptr> take_document([[maybe_unused]] answer& from) {
   }
 }
 
+/// Finds the stored answer to a command; see `request_context::replay_if_refused`.
+struct replay_lookup {
+  request_envelope request;
+  document_of_answer read;
+};
+
 struct request_context {
   const http_request& request;
   const route& row;
@@ -58,6 +64,10 @@ struct request_context {
   /// the client has this version.
   mutable bool is_version_exact = true;
   mutable data_age age{};  ///< of the oldest replica that was read (nearest_reads.hpp)
+  /// Identifies the whole request if it has an Idempotency-Key that the route does not require.
+  request_id optional_key_id{};
+  mutable bool is_replay = false;  ///< the last command with such a key got a stored answer
+  std::shared_ptr<const replay_lookup> lookup_after_refusal{};
 
   gateway_services& services() const { return loop.shared; }
   market_parts parts() const { return services().ports.entities.parts(); }
@@ -87,20 +97,23 @@ struct request_context {
 
   // -- requests to entities ----------------------------------------------------------------------
 
-  /// Makes a request on behalf of the caller. If the route requires an Idempotency-Key, the retry
-  /// of a command gets the first response.
+  /// Makes a request on behalf of the caller. With an Idempotency-Key, the retry of a command gets
+  /// the first response. So a handler must not send an entity two commands of one type.
   template <class Message, class Protocol = protocol_of<Message>>
   request_for<Message, Protocol> request_to(const typename Protocol::id_type& to,
                                             const Message& message) const {
     auto out = resalehub::request_to<Message, Protocol>(to, message, {}, deadline);
     add_caller(out);
+    add_optional_key(out);
     return out;
   }
   /// Makes a request of the gateway itself. The handler must have checked the client's right to it.
+  /// An optional Idempotency-Key does not apply, so each attempt counts against quotas and codes.
   template <class Message, class Protocol = protocol_of<Message>>
   request_for<Message, Protocol> gateway_request_to(const typename Protocol::id_type& to,
                                                     const Message& message) const {
-    auto out = request_to<Message, Protocol>(to, message);
+    auto out = resalehub::request_to<Message, Protocol>(to, message, {}, deadline);
+    add_caller(out);
     out.by = gateway_caller;
     return out;
   }
@@ -110,7 +123,7 @@ struct request_context {
   /// Sends a command or query, and returns its reply.
   template <class Type>
   auto call(typed_request<Type> request) const {
-    return loop.entities->call(std::move(request));
+    return await_reply<Type>(send_envelope(std::move(request)));
   }
   template <class Message>
   auto call(const typename protocol_of<Message>::id_type& to, const Message& message) const {
@@ -120,7 +133,7 @@ struct request_context {
   requires(!std::is_reference_v<Message> && !std::is_trivially_copyable_v<Message>) void call(
       const typename protocol_of<Message>::id_type&, Message&&) const = delete;
 
-  /// Sends a message to several entities at once. With `age`, replicas may answer a query.
+  /// Sends a query to several entities at once. With `age`, replicas may answer it.
   template <class Message>
   auto call_each(const std::vector<typename protocol_of<Message>::id_type>& ids,
                  const Message& message, data_age* age = nullptr) const {
@@ -138,10 +151,10 @@ struct request_context {
   /// Like `call`, but returns the facts of the answer, too.
   template <class Type>
   task<result<replied<typename Type::value_type>>> send(typed_request<Type> request) const {
-    return await_replied<Type>(loop.entities->send(std::move(request)));
+    return await_replied<Type>(send_envelope(std::move(request)));
   }
   task<result<answer>> send(request_envelope request) const {
-    return loop.entities->send(std::move(request));
+    return send_envelope(std::move(request));
   }
 
   /// Sends a command or query, and responds with its reply, or with 204 if it has none. The ETag is
@@ -163,6 +176,30 @@ struct request_context {
         typename Protocol::id_type{addressed_entity(Protocol::id_type::kind)}, message));
   }
 
+  /// Call this before checks that a retry may fail although its first attempt has succeeded. If the
+  /// handler then refuses, and the entity has stored an answer to the command under the request's
+  /// key, the client gets that answer. Without `to`, the entity is that of `relay_to_path`.
+  template <class Command>
+  void replay_if_refused(std::optional<entity_id> to = {},
+                         document_of_answer read = take_document<reply_type_of<Command>>) {
+    if (optional_key_id.is_none() && idempotent_request.is_none()) return;
+    if (!to) to = addressed_entity(protocol_of<Command>::id_type::kind);
+    if (to->is_none()) return;
+    lookup_after_refusal = std::make_shared<replay_lookup>(
+        replay_lookup{.request = lookup_of<Command>(*to), .read = read});
+  }
+  /// Makes a request that changes nothing. It gets the answer to the command that is stored under
+  /// the request's key, or malformed_request if there is none: no entity can read its body.
+  template <class Command>
+  request_envelope lookup_of(const entity_id& to) const {
+    auto out = make_request(to, request_mode::command, pack_command(Command()));
+    add_optional_key(out);
+    out.body = pack_command(no_query{});
+    return out;
+  }
+  /// Returns the response that `replay_if_refused` has prepared for, or else the refusal.
+  handler_result replay_or_refuse(const problem& refusal) const;
+
   /// Scans an index within the request's deadline.
   task<result<std::vector<listed_row>>> read_rows(scan wanted) const {
     wanted.deadline = deadline;
@@ -170,6 +207,8 @@ struct request_context {
   }
 
   void add_caller(request_envelope& to) const;
+  void add_optional_key(request_envelope& to) const;
+  task<result<answer>> send_envelope(request_envelope sent) const;
   /// Returns an empty id if the path names no entity of this kind.
   entity_id addressed_entity(kind_prefix kind) const;
   handler_result relay_reply(request_envelope sent, document_of_answer read) const;

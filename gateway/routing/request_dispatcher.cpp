@@ -151,6 +151,26 @@ std::optional<problem> parse_json_body(request_context& context) {
   return std::nullopt;
 }
 
+/// The id covers the whole request, so another request under a used key runs as a new one. A key
+/// is ignored if it is malformed, or comes from a visitor: visitors cannot be told apart.
+void read_optional_key(request_context& context) {
+  const auto& row = context.row;
+  const auto& request = context.request;
+  if (row.at.method == http_method::get || request.header_count("idempotency-key") == 0) return;
+  if (!takes_optional_key(row) || (!context.caller && row.served_on != listener::admin)) return;
+  const auto key = idempotency_key_of(request);
+  if (!key) return;
+  const auto id = idempotent_request_id_of({.caller = context.caller_id(),
+                                            .method = name_of(row.at.method),
+                                            .pattern = row.at.pattern,
+                                            .path = request.path},
+                                           *key);
+  // Unlike the canonical body, the bytes stay the same when an upgrade adds a field.
+  const auto body = body_fingerprint_of(context.services().keys.fingerprint, request.body);
+  context.optional_key_id = derive_request_id(packed(id), request.query, std::to_string(body),
+                                              request.field("if-match").value_or(""));
+}
+
 /// Returns true if a browser may have sent the request for a page that this listener has not
 /// served. An attacker can make a name of their own resolve to the loopback address (DNS
 /// rebinding), and a GET of that page has no Origin. So Host must be `localhost` or an IP address.
@@ -191,6 +211,9 @@ void add_route_headers(const request_context& context, const rate_limit_result& 
       row.at.method == http_method::get && row.caller == access::optional_sign_in;
   // The owner may see more than others: caches must keep the responses to different callers apart.
   if (is_public) response.fields.emplace_back("Vary", "Authorization, Cookie");
+  if (context.is_replay && response.status < 300 &&
+      find_response_header(response, "Idempotent-Replayed") == nullptr)
+    response.fields.emplace_back("Idempotent-Replayed", "true");
   if (context.has_dead_cookies) delete_session_cookies(response);
   if (context.age)
     response.fields.emplace_back("Data-Age-Ms", std::to_string(context.age->count()));
@@ -272,7 +295,12 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
   if (auto refusal = co_await check_request(context, limit)) {
     response = to_response(*refusal, request);
   } else {
+    read_optional_key(context);
     auto outcome = co_await context.row.handler.run(context);
+    if (!outcome && context.lookup_after_refusal) {
+      const auto refused = outcome.problem();
+      outcome = co_await context.replay_or_refuse(refused);
+    }
     response = outcome ? *std::move(outcome) : to_response(outcome.problem(), request);
   }
   document_reader reader{.is_support = context.rights.support.has_value(),

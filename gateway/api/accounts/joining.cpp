@@ -66,6 +66,7 @@ task<result<user::member_profile>> use_member_invitation(const request_context& 
     co_return problem{code::forbidden, "Staff have removed you. Only they can admit you again."};
   if (present.facts.granted != market::admission::everybody) co_return present;
   CO_TRY_VOID(co_await call_for_joining(context, id, member_invitation::redeem{person}));
+  // The invitation delivers this reliably, but perhaps only after the response.
   co_return co_await call_for_joining(context, person, user::join_by_invitation{id});
 }
 

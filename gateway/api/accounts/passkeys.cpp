@@ -162,6 +162,7 @@ handler_result register_passkey(request_context& context, const new_passkey_body
 }
 
 handler_result delete_passkey(request_context& context) {
+  context.replay_if_refused<user::remove_passkey>(context.user());
   CO_TRY(id, context.path_id<user::passkey_id>());
   CO_TRY_VOID(co_await check_factor_remains(context, id));
   co_return co_await context.relay(context.user(),

@@ -76,9 +76,15 @@ handler_result list_erasures(request_context& context) {
 }
 
 handler_result cancel_own_deletion(request_context& context) {
-  CO_TRY(response, co_await context.relay(deletion::derive_id(context.user()), deletion::cancel{}));
   const auto settings = context.services().settings();
-  if (settings->membership() != nullptr && is_admitted(*settings, circle::sellers, &context.rights))
+  const bool may_list =
+      settings->membership() != nullptr && is_admitted(*settings, circle::sellers, &context.rights);
+  deletion::cancel command;
+  if (may_list && has_format<9>(context.services().ports.entities.cluster_format()))
+    command.may_list = true;
+  CO_TRY(response, co_await context.relay(deletion::derive_id(context.user()), command));
+  // The deletion delivers this reliably, but perhaps only after the response.
+  if (may_list && !context.is_replay)
     CO_TRY_VOID(co_await context.call(vacation::derive_id(context.user()), vacation::end{}));
   co_return response;
 }

@@ -83,6 +83,7 @@ handler_result add_authenticator(request_context& context, const new_authenticat
 }
 
 handler_result remove_authenticator(request_context& context) {
+  context.replay_if_refused<user::remove_app>(context.user());
   CO_TRY_VOID(co_await check_factor_remains(context, std::nullopt));
   co_return co_await context.relay(context.user(), user::remove_app{context.caller->session});
 }

@@ -219,6 +219,7 @@ handler_result list_sessions(request_context& context) {
 }
 
 handler_result end_session(request_context& context) {
+  context.replay_if_refused<user::end_session>(context.user());
   // No session has the number 0.
   const auto number = parse_number<std::uint64_t>(context.path_parameters.at(0)).value_or(0);
   CO_TRY(state, co_await context.call(context.user(), user::read_session{number}));

@@ -15,6 +15,7 @@ namespace resalehub {
 namespace {
 
 handler_result edit_profile(request_context& context, const user::edit_body& body) {
+  context.replay_if_refused<user::edit>(context.user());
   if (body.time_zone && !is_time_zone(body.time_zone->value))
     co_return invalid_field("/time_zone", code::validation_failed,
                             "must be a time zone such as Europe/Paris");
@@ -29,6 +30,7 @@ handler_result edit_profile(request_context& context, const user::edit_body& bod
 }
 
 handler_result choose_avatar(request_context& context, const user::set_avatar& command) {
+  context.replay_if_refused<user::set_avatar>(context.user());
   const auto images = picture::as_list(command.image);
   CO_TRY_VOID(co_await check_own_pictures(context.loop, context.user(), images));
   co_return co_await context.relay(context.user(), command);
@@ -46,6 +48,8 @@ task<std::optional<problem>> check_proof_for_removals(const request_context& con
 }
 
 handler_result change_password(request_context& context, const user::password_body& body) {
+  context.replay_if_refused<user::change_password>(context.user(),
+                                                   take_document<reply_type<done, false>>);
   auto& passwords = *context.services().passwords;
   CO_TRY(account, co_await context.call(
                       context.gateway_request_to(context.user(), user::read_credentials{})));
@@ -72,6 +76,7 @@ handler_result change_password(request_context& context, const user::password_bo
 
 /// A declaration cannot wait for a moderator, so only a rule that blocks applies to the name.
 handler_result declare_seller_kind(request_context& context, const user::declaration_body& body) {
+  context.replay_if_refused<user::declare_kind>(context.user());
   if (body.business) {
     const auto& name = body.business->address.name.value;
     CO_TRY(screened, co_await screen_text(context, moderation::content_kind::profile, name));

@@ -18,6 +18,9 @@ task<std::optional<problem>> admit_bidder(const request_context& context) {
   auto request = context.request_to(bidder::derive_id(context.user()),
                                     bidder::admit{.listing = id, .trust = context.rights.trust});
   request.expected_version.reset();  // If-Match names a version of the listing
+  // An admission expires, so the retry of a refused bid must pass the limit again.
+  request.mode = request_mode::command;
+  request.id = {};
   CO_TRY_VOID(co_await context.call(std::move(request)));
   co_return std::nullopt;
 }

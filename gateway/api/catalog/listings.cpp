@@ -42,6 +42,7 @@ handler_result create_listing(request_context& context, const listing::create_bo
 }
 
 handler_result edit_listing(request_context& context, const listing::edit_body& body) {
+  context.replay_if_refused<listing::edit>();
   CO_TRY_VOID(co_await check_listing_images(context, body.values));
   const auto text = listing::moderated_text(body.values);
   CO_TRY(screened, co_await screen_text(context, moderation::content_kind::listing, text));
@@ -53,6 +54,7 @@ handler_result edit_listing(request_context& context, const listing::edit_body& 
 
 /// Reads the texts of the listing only if there are rules for them.
 handler_result publish_listing(request_context& context) {
+  context.replay_if_refused<listing::publish>();
   CO_TRY(id, context.path_id<listing_id>());
   CO_TRY_VOID(co_await load_moderation_rules(context.loop));
   listing::publish publish;

@@ -32,6 +32,7 @@ handler_result ask_question(request_context& context, const question::text_body&
 }
 
 handler_result answer_question(request_context& context, const question::text_body& body) {
+  context.replay_if_refused<question::answer_>();
   CO_TRY(screened,
          co_await screen_text(context, moderation::content_kind::question, body.text.value));
   const question::answer_ command{.body = body, .screening = screened};

@@ -79,6 +79,7 @@ handler_result count_wishes_for_seller(request_context& context) {
 }
 
 handler_result add_wish(request_context& context, const wishlist::add_body& body) {
+  context.replay_if_refused<wishlist::add>(wishlist::derive_id(context.user()));
   CO_TRY(id, context.path_id<listing_id>());
   CO_TRY(quote, co_await context.call(id, listing::read_quote{}));
   const auto alert = body.alert.value_or(wishlist::alert_settings{});

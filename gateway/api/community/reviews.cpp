@@ -51,6 +51,7 @@ handler_result read_order_reviews(request_context& context) {
 }
 
 handler_result reply_to_review(request_context& context, const review::reply_body& body) {
+  context.replay_if_refused<review::reply_>();
   CO_TRY(screened,
          co_await screen_text(context, moderation::content_kind::review, body.text.value));
   const review::reply_ command{.body = body, .screening = screened};

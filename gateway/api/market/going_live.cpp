@@ -22,14 +22,20 @@ struct first_owner_body {
 RESALEHUB_DESCRIBE(setup_link, expires_at)
 RESALEHUB_DESCRIBE(first_owner_body, token)
 
-/// The claim comes first, so that only one of two simultaneous callers gets the role. If the role
-/// then fails, the same person can try again.
+/// The claim comes first, so that only one of two simultaneous callers gets the role.
 handler_result become_first_owner(request_context& context, const first_owner_body& body) {
+  context.replay_if_refused<market::claim_ownership>(market::derive_id(context.parts()));
   CO_TRY_VOID(co_await check_setup_token(context, body.token.value));
   if (!context.caller)
     co_return problem{code::unauthenticated, "The link is valid. Sign up or sign in first."};
-  const market::claim_ownership claim{context.user()};
+  market::claim_ownership claim{.owner = context.user()};
   const auto id = market::derive_id(context.parts());
+  if (has_format<9>(context.services().ports.entities.cluster_format())) {
+    claim.session = context.caller->session;
+    auto request = context.request_to(id, claim);
+    request.by = gateway_caller;
+    co_return co_await context.relay(std::move(request));
+  }
   CO_TRY_VOID(co_await context.call(context.gateway_request_to(id, claim)));
   const user::allow_enrolment enrolment{.session = context.caller->session, .link = {}};
   CO_TRY_VOID(co_await context.call(context.gateway_request_to(context.user(), enrolment)));

@@ -117,6 +117,16 @@ handler_result save_settings(request_context& context, const market::market_sett
   if (!is_operator && !context.request.field("if-match"))
     co_return problem{code::version_required, "Send the ETag of GET /v1/market as If-Match."};
   if (auto refusal = check_whole_document(sent)) co_return *std::move(refusal);
+  if (!context.optional_key_id.is_none()) {
+    auto lookup = context.lookup_of<market::save>(market::derive_id(context.parts()));
+    auto stored = co_await context.send(std::move(lookup));
+    if (stored) {
+      CO_TRY(first, take_reply<reply_type_of<market::save>>(stored));
+      CO_TRY(shown, co_await read_revision(context, first.revision));
+      co_return settings_response(std::move(shown));
+    }
+    if (stored.problem().retryable()) co_return stored.problem();
+  }
   CO_TRY(latest, co_await read_revision(context, std::nullopt));
   if (context.expected_version.value_or(latest.revision) != latest.revision)
     co_return version_conflict(latest.revision);

@@ -65,6 +65,13 @@ task<std::optional<problem>> announce_membership_request(const request_context& 
 handler_result request_own_membership(request_context& context,
                                       const membership_request_body& body) {
   CO_TRY(rules, membership_rules(context));
+  if (!context.optional_key_id.is_none()) {
+    auto lookup = context.lookup_of<user::request_membership>(context.user());
+    auto stored = co_await context.send(std::move(lookup));
+    const auto first = take_reply<reply_type_of<user::request_membership>>(stored);
+    if (first) co_return json_response(200, show_membership(rules, *first));
+    if (first.problem().retryable()) co_return first.problem();
+  }
   CO_TRY(before, co_await context.call(context.user(), user::read_membership{}));
   const auto present = show_membership(rules, before);
   if (before.details.record.status == user::membership_status::requested)
@@ -118,11 +125,12 @@ handler_result send_to_member(request_context& context) {
   co_return json_response(200, show_membership(rules, person));
 }
 
-/// A removed person could not pay for a win, so their bids go as after a ban. A retry repeats this.
+/// From data format 9 on, the account reports to the bidder reliably. The handler reports, too, so
+/// that the removal of the bids has begun before the response.
 handler_result remove_member_and_bids(request_context& context) {
   constexpr user::decide_membership removal{user::membership_status::removed};
   auto response = co_await send_to_member<removal>(context);
-  if (!response) co_return response;
+  if (!response || context.is_replay) co_return response;
   CO_TRY(account, context.path_id<user_id>());
   const departure::report_standing gone{.standing = account_standing::banned};
   auto request = context.gateway_request_to<departure::report_standing, bidder::protocol>(

@@ -89,6 +89,10 @@ handler_result check_staff_invitation(request_context& context, const staff_toke
 
 /// The invitation ends first, so that a withdrawal which has succeeded always prevents the role.
 handler_result accept_staff_invitation(request_context& context, const staff_token_body& body) {
+  const auto& shared = context.services();
+  if (const auto token =
+          read_signed_value<staff_invitation_token>(shared.keys, body.token.value, shared.now()))
+    context.replay_if_refused<user::redeem_invitation>(token->inviter);
   CO_TRY(found, co_await find_staff_invitation(context, body));
   CO_TRY(account, co_await context.call(context.user(), user::read{}));
   if (account.profile.email.value != found.token.email)
@@ -98,15 +102,25 @@ handler_result accept_staff_invitation(request_context& context, const staff_tok
     co_return problem{code::already_exists, "You are a member of the staff already."};
   const user::set_roles granted{{found.role}};
   CO_TRY_VOID(co_await report_new_roles(context, context.user(), granted.roles));
+  const auto audited =
+      packed(audit_log::staff_request{.by = found.token.inviter,
+                                      .route = "POST " + std::string{context.row.at.pattern}});
+  if (has_format<9>(context.services().ports.entities.cluster_format())) {
+    const user::redeem_invitation command{.id = found.token.id,
+                                          .invited = context.user(),
+                                          .session = context.caller->session};
+    auto request = context.request_to(found.token.inviter, command);
+    request.by = gateway_caller;
+    request.staff_request = audited;
+    co_return co_await context.relay(std::move(request));
+  }
   const user::end_invitation use{found.token.id};
   CO_TRY_VOID(co_await context.call(context.gateway_request_to(found.token.inviter, use)));
   const user::allow_enrolment enrolment{.session = context.caller->session, .link = {}};
   CO_TRY_VOID(co_await context.call(context.gateway_request_to(context.user(), enrolment)));
   auto promotion = context.request_to(context.user(), granted);
   promotion.by = staff_caller;
-  promotion.staff_request =
-      packed(audit_log::staff_request{.by = found.token.inviter,
-                                      .route = "POST " + std::string{context.row.at.pattern}});
+  promotion.staff_request = audited;
   CO_TRY_VOID(co_await context.call(std::move(promotion)));
   co_return no_content();
 }

@@ -53,6 +53,9 @@ task<result<moderation::submission>> read_reported_message(const request_context
 }
 
 handler_result report_content(request_context& context, const moderation_case::report_body& body) {
+  if (const auto target = entity_id_from_text(body.target_id.value))
+    context.replay_if_refused<moderation_case::report>(
+        moderation::case_of(*target, number_of_item(body.item)));
   const auto seen = co_await read_reported_content(context, body.target_id, body.item);
   if (!seen) co_return seen.problem();
   const moderation_case::report command{

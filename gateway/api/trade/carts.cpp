@@ -151,6 +151,7 @@ handler_result add_item(request_context& context, const cart::add_item_body& bod
 
 handler_result accept_price(request_context& context, cart_id id, std::uint32_t line,
                             money unit_price) {
+  context.replay_if_refused<cart::accept_price>();
   CO_TRY(contents, co_await context.call(id, cart::read_contents{}));
   const auto found = std::find_if(contents.lines.begin(), contents.lines.end(),
                                   [&](const sale_line& one) { return one.number == line; });
@@ -176,6 +177,7 @@ handler_result change_cart_line(request_context& context) {
 }
 
 handler_result add_cart_coupon(request_context& context) {
+  context.replay_if_refused<cart::add_coupon>();
   CO_TRY(terms, co_await fetch_coupon(context, context.path_parameters[1]));
   const cart::add_coupon command{terms};
   co_return co_await change_cart(context, command);

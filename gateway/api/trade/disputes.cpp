@@ -37,6 +37,7 @@ handler_result open_order_dispute(request_context& context, const dispute_openin
 }
 
 handler_result add_dispute_evidence(request_context& context, const dispute::evidence_body& body) {
+  context.replay_if_refused<dispute::add_evidence>();
   CO_TRY_VOID(co_await check_evidence_photos(context, body.photos));
   const dispute::add_evidence command{body};
   co_return co_await context.relay_to_path(command);

@@ -11,6 +11,7 @@ namespace {
 
 template <class Command>
 handler_result relay_with_label_emails(request_context& context, Command command) {
+  context.replay_if_refused<Command>();
   CO_TRY(id, context.path_id<order_id>());
   CO_TRY(sold, co_await context.call(id, order::read{}));
   CO_TRY(buyer, co_await read_carrier_email(context, sold.buyer_id));
@@ -28,6 +29,7 @@ handler_result get_order_return_label(request_context& context) {
 }
 
 handler_result change_order_address(request_context& context, const order::destination& body) {
+  context.replay_if_refused<order::change_address>();
   CO_TRY(id, context.path_id<order_id>());
   CO_TRY(sold, co_await context.call(id, order::read{}));
   if (sold.labels && std::ranges::count(sold.allowed_actions, action<order::change_address>) > 0) {

@@ -125,6 +125,7 @@ handler_result waive_order_return(request_context& context) {
 }
 
 handler_result request_order_return(request_context& context, const order::return_body& body) {
+  context.replay_if_refused<order::request_return>();
   CO_TRY(id, context.path_id<order_id>());
   CO_TRY(sold, co_await context.call(id, order::read{}));
   CO_TRY_VOID(co_await check_evidence_photos(context, body.photos));

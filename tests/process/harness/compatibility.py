@@ -162,7 +162,7 @@ def operations_of(document):
 
 
 def keyed_body_fields(document):
-    """Returns each operation with an idempotency key, with the places of all fields of its body."""
+    """Returns each operation that requires a key, with the places of all fields of its body."""
     def places_in(schema, place, parents):
         if not any(schema is one for one in parents):
             for alternative in SchemaComparison.by_type(document, schema).values():
@@ -176,7 +176,8 @@ def keyed_body_fields(document):
 
     return {name: set(places_in(body_of(one), "", ()))
             for name, one in operations_of(document).items()
-            if any(given.get("name") == "Idempotency-Key" for given in one.get("parameters", []))}
+            if any(given.get("name") == "Idempotency-Key" and given.get("required")
+                   for given in one.get("parameters", []))}
 
 
 def api_changes(old_document, new_document):

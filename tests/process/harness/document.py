@@ -43,7 +43,7 @@ class Operation:
 
     @property
     def requires_key(self):
-        return any(p["in"] == "header" and p["name"] == "Idempotency-Key"
+        return any(p["in"] == "header" and p["name"] == "Idempotency-Key" and p.get("required")
                    for p in self.row["parameters"])
 
     @property
