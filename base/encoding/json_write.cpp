@@ -85,6 +85,10 @@ void write_members(std::string& out, const void* object, std::span<const member_
   char before = '{';
   for (std::size_t n = 0; n < members.size(); ++n) {
     if ((present >> n & 1) == 0) continue;
+    if (const auto& type = *members[n].type;
+        is_omitted_while_empty(type) &&
+        type.of.optional.get(members[n].place.in(object)) == nullptr)
+      continue;
     const auto name = members[n].place.name;
     out.append(name.size() + 4, '"');  // one append is much faster than four
     const auto start = out.end() - std::ssize(name) - 4;

@@ -130,7 +130,8 @@ json_schema schema_registry::add_component(const record_layout& type, bool is_pa
       const auto schema = of(*one.type, use);
       const bool is_optional = type.has_defaults || one.type->kind == value_kind::optional;
       properties.push_back(named(one.place.name, is_partial ? optional_schema(schema) : schema));
-      properties.back().is_required = !is_partial && (use == schema_use::response || !is_optional);
+      properties.back().is_required = !is_partial && !is_omitted_while_empty(*one.type) &&
+                                      (use == schema_use::response || !is_optional);
     }
     components_[name] = object_schema(std::move(properties), use);
   }
