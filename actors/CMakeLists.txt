@@ -17,7 +17,9 @@ target_precompile_headers(resalehub_entity PRIVATE <actors/entity/typed_entity.h
 add_library(resalehub_runtime STATIC
   runtime/actor_scheduler.cpp
   runtime/feed/audit_log.cpp
+  runtime/feed/delayed_accounts.cpp
   runtime/feed/event_scan.cpp
+  runtime/feed/fan_out_round.cpp
   runtime/feed/partition_feed.cpp
   runtime/host/circuit_breaker.cpp
   runtime/host/clock_guard.cpp

@@ -109,6 +109,9 @@ std::string format_verification(const verify::verification& found) {
     for (const auto& id : one.entities) out += ' ' + to_text(id);
     out += '\n';
   }
+  if (found.stuck_deliveries)
+    for (const auto& one : *found.stuck_deliveries)
+      out += "stuck delivery: " + one.describe() + '\n';
   return out + to_string(found.entities_checked) + " entities, " +
          to_string(found.transactions_checked) + " transactions, " +
          to_string(found.in_flight.size()) + " checks in flight, " +

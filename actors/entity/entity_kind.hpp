@@ -40,7 +40,8 @@ struct packed_decision {
   std::vector<index_row> rows_erased = {};
   std::vector<feed_event> feed_events = {};  ///< the public events, still without positions
   std::vector<audited_event> audited_events = {};
-  figure_list figure_changes = {};  ///< the figures after the events, less those before them
+  figure_list figure_changes = {};    ///< the figures after the events, less those before them
+  bool is_reply_for_clients = false;  ///< it is a view, which may show personal data
 };
 
 struct command_description {

@@ -43,6 +43,10 @@ struct operating_record {
   std::vector<outage> outages = {};  ///< oldest first; none before data format 8
   /// Not set without a backup location.
   std::optional<kept_backups> backups = {};
+  bool is_reconciling = false;  ///< see `restore_record::is_reconciling`
+
+  /// Returns true while the providers may have moved money of which the market does not know.
+  bool awaits_reconciliation() const { return is_copy || is_reconciling; }
 };
 
 using operating_pointer = std::shared_ptr<const operating_record>;

@@ -60,11 +60,13 @@ using no_reply = internal_reply<done, Messages...>;
 struct reply_codec {
   const std::type_info* type;
   std::string (*encode)(const std::any& value);
+  bool is_for_clients;
 };
 
 template <class... Types>
 std::span<const reply_codec> reply_codecs(boost::mp11::mp_list<Types...>) {
-  static constexpr reply_codec all[] = {{&typeid(typename Types::value_type), Types::encode}...};
+  static constexpr reply_codec all[] = {
+      {&typeid(typename Types::value_type), Types::encode, Types::is_for_clients}...};
   return all;
 }
 

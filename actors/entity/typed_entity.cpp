@@ -72,17 +72,19 @@ std::optional<problem> check_reply(const reply_codec& declared, const std::type_
 
 void encode_replies(const loaded_entity& entity, std::span<const reply_codec> codecs,
                     const context& ctx, packed_decision& out) {
+  // Returns true if the reply is for clients.
   const auto encode = [&](auto& content, const entity_id& caller) {
-    if (std::holds_alternative<reply_view>(content))
-      content = reply_bytes{entity.encode_view(caller)};
+    const bool is_view = std::holds_alternative<reply_view>(content);
+    if (is_view) content = reply_bytes{entity.encode_view(caller)};
     const auto* own = std::get_if<reply_value>(&content);
-    if (own == nullptr) return;
+    if (own == nullptr) return is_view;
     const auto codec = std::ranges::find_if(
         codecs, [&](const reply_codec& one) { return *one.type == own->value.type(); });
     check(codec != codecs.end(), "the protocol has the type of a deferred reply");
     content = reply_bytes{codec->encode(own->value)};
+    return codec->is_for_clients;
   };
-  encode(out.reply.content, ctx.caller);
+  out.is_reply_for_clients = encode(out.reply.content, ctx.caller);
   for (auto& one : out.deferred_replies) encode(one.content, one.by);
   if (std::holds_alternative<reply_stored_row>(out.reply.content)) {
     const auto& row = single_store_row_effect(out.effects);

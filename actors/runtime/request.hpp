@@ -108,6 +108,8 @@ struct request_envelope {
   bool needs_proof = true;
   /// If not 0, a leader with another `answer::leadership` refuses with version_conflict.
   std::uint64_t expected_leadership = 0;
+  /// For a delivery: its record is stored under this day or a later one (idempotency_expiry.hpp).
+  since_format<9, std::uint32_t> delivery_day = {};
 };
 
 /// A query that any replica can answer from its rows. The fields are those of `request_envelope`.
@@ -196,6 +198,11 @@ class external_port {
   virtual ~external_port() = default;
   virtual void perform(const std::string& key, const std::string& request, steady_instant deadline,
                        callback done) = 0;
+  /// Like `perform`, for a call that may have reached the service before, however long ago.
+  virtual void repeat(const std::string& key, const std::string& request, steady_instant deadline,
+                      callback done) {
+    perform(key, request, deadline, std::move(done));
+  }
   /// A service that consists of entities, such as a sandbox, returns the request that `perform`
   /// would send. The caller's partition can then decide it in the caller's log entry. It stores no
   /// idempotency record for that, so the entity's own rules must recognise a repeated call.

@@ -2,6 +2,7 @@
 /// The metrics of the entity runtime and of the cluster. One struct for each node, shared by all
 /// its partitions, which update it from several threads.
 
+#include "actors/runtime/delivery_board.hpp"
 #include "config/metric.hpp"
 
 namespace resalehub {
@@ -41,6 +42,11 @@ struct runtime_metrics {
       "Messages between entities, and calls of external services, that are complete."};
   counter retries{all, "resalehub_delivery_retries_total",
                   "Failed attempts to deliver one; it is sent again."};
+  delivery_board waiting_deliveries;
+  computed_gauge oldest_delivery{
+      all, "resalehub_oldest_delivery_age_seconds",
+      "How long the oldest message, call or public event of this node's leaders has waited.",
+      [this] { return waiting_deliveries.oldest_age_s(); }};
   counter timers_fired{all, "resalehub_timers_fired_total", "Timers of entities that fired."};
   counter feed_events{all, "resalehub_feed_events_total", "Public events added to the feed."};
   counter fan_out_retries{all, "resalehub_feed_fan_out_retries_total",

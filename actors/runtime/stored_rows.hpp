@@ -66,6 +66,9 @@ struct idempotency_record {
   std::optional<problem> refused;
   /// The row with the bytes of the answer, if `given.bytes` is empty.
   std::optional<row_location> row;
+  /// Set for a delivery whose answer has bytes. If they are a view, the sender does not need them.
+  since_format<9, bool> is_view = {};
+  static constexpr std::string_view packed_only_if_set[] = {"refused", "row"};
 };
 
 /// A command to another entity that waits in the outbox; stored in family::queue.
@@ -73,7 +76,8 @@ struct queued_send {
   entity_id to;
   std::string command;
   std::string tag;
-  bool is_idempotent = false;  ///< see `send`
+  bool is_idempotent = false;        ///< see `send`
+  since_format<9, instant> at = {};  ///< of the sender's decision
 };
 struct queued_call {
   std::string port;
@@ -81,6 +85,7 @@ struct queued_call {
   std::string request;
   std::string tag;
   std::optional<std::string> ignored_answer = {};  ///< see `call_port`
+  since_format<9, instant> at = {};
 };
 using queued_effect = std::variant<queued_send, queued_call>;
 /// A delivery with the key that its row has, or would have, in the outbox.
@@ -93,9 +98,9 @@ RESALEHUB_DESCRIBE(stored_timer, name, due)
 RESALEHUB_DESCRIBE(stored_entity_record, version, state, timers)
 RESALEHUB_DESCRIBE(stored_commit, at, by, events, armed, disarmed, cause)
 RESALEHUB_DESCRIBE(stored_history_base, version, state, swept_version, changed_at)
-RESALEHUB_DESCRIBE(idempotency_record, to, fingerprint, given, refused, row)
-RESALEHUB_DESCRIBE(queued_send, to, command, tag, is_idempotent)
-RESALEHUB_DESCRIBE(queued_call, port, key, request, tag, ignored_answer)
+RESALEHUB_DESCRIBE(idempotency_record, to, fingerprint, given, refused, row, is_view)
+RESALEHUB_DESCRIBE(queued_send, to, command, tag, is_idempotent, at)
+RESALEHUB_DESCRIBE(queued_call, port, key, request, tag, ignored_answer, at)
 
 std::string encoded(const stored_entity_record& value);
 std::string encoded(const stored_commit& value);

@@ -91,6 +91,7 @@ trouble_subject subject_of(probe_kind probe) {
     case probe_kind::labels: return trouble_subject::labels;
     case probe_kind::disk: return trouble_subject::disk;
     case probe_kind::nodes: return trouble_subject::nodes;
+    case probe_kind::deliveries: return trouble_subject::deliveries;
     case probe_kind::books: break;
   }
   return trouble_subject::books;

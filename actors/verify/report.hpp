@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/runtime/waiting_delivery.hpp"
 #include "base/id.hpp"
 #include "base/money.hpp"
 
@@ -51,8 +52,10 @@ struct verification {
   /// Mismatches that prove nothing, because one of the entities involved was at work.
   std::vector<mismatch> in_flight;
   std::uint64_t totals_checked = 0;  ///< sums of the overview; 0 while they are being filled in
+  /// The oldest ones of each partition that have waited for over a minute, if there are any.
+  since_format<9, std::vector<waiting_delivery>> stuck_deliveries = {};
 };
 RESALEHUB_DESCRIBE(verification, entities_checked, transactions_checked, ledger, violations,
-                   in_flight, totals_checked)
+                   in_flight, totals_checked, stuck_deliveries)
 
 }  // namespace resalehub::verify

@@ -24,6 +24,9 @@ using troubles::probe_kind;
 constexpr milliseconds probe_request_timeout{3000};
 /// A label that could not be bought counts for so long, because the seller ships in another way.
 constexpr milliseconds failed_label_age_max = std::chrono::days{1};
+constexpr milliseconds waiting_command_age_max = std::chrono::minutes{15};
+/// A service that is down has a probe of its own, which fails much earlier.
+constexpr milliseconds waiting_call_age_max = std::chrono::days{1};
 constexpr std::uint32_t probed_shipments_max = 10;
 constexpr const char* missing_credentials_cause =
     "The server lacks the credentials. Enter them again, or the key of the recovery sheet.";
@@ -51,18 +54,13 @@ result<typename reply_type_of<Message>::value_type> call_for_probe(
 }
 
 result<std::vector<listed_row>> scan_for_probe(node& running, scan wanted) {
-  struct waiting_sink final : scan_sink {
-    void deliver_scan(scan_response response) override {
-      rows.set_value(std::move(response.outcome));
-    }
-    std::promise<result<std::vector<listed_row>>> rows;
-  };
-  const auto sink = std::make_shared<waiting_sink>();
+  const auto rows = std::make_shared<std::promise<result<std::vector<listed_row>>>>();
   wanted.deadline = running.clock().steady_now() + probe_request_timeout;
-  wanted.sink = sink;
+  wanted.sink = std::make_shared<callback_scan_sink>(
+      [rows](scan_response response) { rows->set_value(std::move(response.outcome)); });
   wanted.skips_chat = true;
   running.entities().list(std::move(wanted));
-  return wait_for_probe(sink->rows);
+  return wait_for_probe(*rows);
 }
 
 }  // namespace
@@ -92,6 +90,7 @@ void trouble_watch::run_probes() {
     }
   }
   probe_own_node();
+  if (has_format<9>(node_.entities().cluster_format())) probe_deliveries();
   // The next report replaces one that is lost.
   (void)call_for_probe(node_, troubles::derive_id(parts), report_, runtime_caller);
 }
@@ -123,6 +122,16 @@ void trouble_watch::probe_own_node() {
   note(probe_kind::disk, node_.disk_space().level != disk_space_level::enough, name);
   report_.results.back().node = name;
   if (const auto sent = mails_.take()) note_call(probe_kind::mail_delivery, *sent, true);
+}
+
+void trouble_watch::probe_deliveries() {
+  const auto waiting = node_.waiting_deliveries();
+  const auto stuck = std::ranges::find_if(waiting, [now = node_.clock().now()](const auto& one) {
+    return now - one.since > (one.is_call ? waiting_call_age_max : waiting_command_age_max);
+  });
+  const bool has_stuck = stuck != waiting.end();
+  note(probe_kind::deliveries, has_stuck, has_stuck ? stuck->describe() : "");
+  report_.results.back().node = *current_.get().node_name;
 }
 
 void trouble_watch::probe_other_nodes() {

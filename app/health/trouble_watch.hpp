@@ -1,6 +1,6 @@
 #pragma once
 /// Probes what can fail in a market, on a thread of its own, and reports the results to the entity
-/// `troubles`. Every node reports its disk and its mails; the node that leads partition 0 probes
+/// `troubles`. Every node reports its disk, mails and deliveries; the leader of partition 0 probes
 /// the rest. No probe sends a mail or changes anything at a provider. The main thread creates the
 /// watch, and destroys it before the node stops; that waits for one running probe.
 
@@ -27,6 +27,7 @@ class trouble_watch {
  private:
   void run_probes();
   void probe_own_node();
+  void probe_deliveries();
   void probe_other_nodes();
   void probe_mail();
   void probe_payments();

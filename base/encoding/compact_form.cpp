@@ -69,6 +69,11 @@ struct added_names {
 constexpr added_names later_names[] = {{.since_format = 8, .names = R"(
   counts declines declines_max goods has_asked_network lease lease_asked lease_ended lease_granted
   leased leases may_pay network newcomer pieces quota regular replaced rival trust used window_end
+)"},
+                                       {.since_format = 9, .names = R"(
+  bought buyer_check_started buyer_checked counted coupon_budget edition emptied fees ignored_answer
+  is_view key label new_listing postage_without_fee quick_sale safeguards sale_noted stock_ran_out
+  strikes updated value wanted
 )"}};
 
 // MessagePack has these bytes for extensions, which this program does not use.

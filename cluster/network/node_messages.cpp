@@ -23,7 +23,7 @@ RESALEHUB_DESCRIBE(idle_group, partition, term)
 RESALEHUB_DESCRIBE(idle_announcement, groups)
 RESALEHUB_DESCRIBE(remote_request, ticket, to, caller, mode, request, fingerprint, body,
                    remaining_ms, expected_version, trace, record_refusal, staff_request, partition,
-                   needs_proof, expected_leadership)
+                   needs_proof, expected_leadership, day)
 RESALEHUB_DESCRIBE(remote_requests, requests)
 RESALEHUB_DESCRIBE(leader_hint, partition, node, term)
 RESALEHUB_DESCRIBE(remote_response, ticket, success, refused, redirect, replayed, commit,

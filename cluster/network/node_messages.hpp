@@ -102,6 +102,7 @@ struct remote_request {
   std::optional<keys::partition_number> partition = {};
   bool needs_proof = true;
   std::uint64_t expected_leadership = 0;
+  since_format<9, std::uint32_t> day = {};  ///< `delivery_day`
 };
 struct remote_requests {
   std::vector<remote_request> requests;

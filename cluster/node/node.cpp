@@ -144,6 +144,9 @@ class real_node final : public node {
   std::uint64_t incarnation() const override { return incarnation_; }
   void stop() override;
   data_directory& directory() override { return *directory_; }
+  std::vector<waiting_delivery> waiting_deliveries() const override {
+    return actors_->metrics().waiting_deliveries.list();
+  }
   metric_list metrics() const override;
   disk_state disk_space() const override { return {disk_level_.load(), free_bytes_.load()}; }
 

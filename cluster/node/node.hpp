@@ -12,6 +12,7 @@
 
 #include "actors/runtime/local_index.hpp"
 #include "actors/runtime/request.hpp"
+#include "actors/runtime/waiting_delivery.hpp"
 #include "base/ports.hpp"
 #include "cluster/node/cluster_admin.hpp"
 #include "cluster/node/node_options.hpp"
@@ -99,6 +100,8 @@ class node {
   virtual void stop() = 0;
 
   virtual data_directory& directory() = 0;
+  /// Returns the oldest deliveries of the partitions that this node leads, the oldest first.
+  virtual std::vector<waiting_delivery> waiting_deliveries() const = 0;
   virtual metric_list metrics() const = 0;  ///< the metrics of all components; valid until `stop`
   virtual disk_state disk_space() const = 0;
 };

@@ -45,6 +45,7 @@ void peer_intake::pass_on(node_number from, remote_request remote) {
   request.staff_request = std::move(remote.staff_request);
   request.needs_proof = remote.needs_proof;
   request.expected_leadership = remote.expected_leadership;
+  request.delivery_day = remote.day;
   request.ticket = remote.ticket;
   request.sink = std::atomic_load(&sinks_)->at(from);
   request.from_node = from;

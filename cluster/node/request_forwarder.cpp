@@ -52,7 +52,8 @@ remote_request make_remote_request(const request_envelope& request, std::uint64_
           .staff_request = request.staff_request,
           .partition = request.partition,
           .needs_proof = request.needs_proof,
-          .expected_leadership = request.expected_leadership};
+          .expected_leadership = request.expected_leadership,
+          .day = request.delivery_day};
 }
 
 }  // namespace

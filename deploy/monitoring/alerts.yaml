@@ -61,10 +61,10 @@ groups:
         for: 30m
         labels: { severity: warning }
         annotations:
-          summary: A restored market is not confirmed. Money, messages and deadlines wait.
+          summary: Money and deadlines wait, because a restore is not confirmed or not finished.
           action: >-
-            If it replaces the original, compare it with the payment provider, then run `ctl
-            restore --confirm`.
+            If this replaces the original, run `ctl restore --confirm`. If that was done, a provider
+            does not answer: check its key at /owner/services.
       - alert: RehearsalFailed
         expr: max(resalehub_backup_rehearsal_failed) > 0
         labels: { severity: critical }
@@ -129,7 +129,7 @@ groups:
         expr: max(resalehub_payments_needing_attention) > 0
         labels: { severity: warning }
         annotations:
-          summary: A bank disputes or questions a payment, or a refund is stuck.
+          summary: A bank disputes or questions a payment, a refund is stuck, or an order is lost.
           action: GET /admin/payments, and the shop's page /staff/money, list them with their deadlines.
       - alert: PayoutsStuck
         expr: max(resalehub_payouts_stuck) > 0
@@ -241,6 +241,15 @@ groups:
         annotations:
           summary: Entities cannot reach other entities or an external service.
           action: Look for partitions without a leader (`ctl partitions`), and check the providers.
+      - alert: DeliveryStuck
+        expr: resalehub_oldest_delivery_age_seconds > 900
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A command, an event or a call of a provider has waited for over 15 minutes.
+          action: >-
+            Look for partitions without a leader (`ctl partitions`). Otherwise `resalehub verify`
+            names the sender and the receiver.
       - alert: MessagesFail
         expr: >-
           sum by (channel) (increase(resalehub_message_attempts_total{outcome="failed"}[15m])) > 2 +

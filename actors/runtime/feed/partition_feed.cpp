@@ -1,21 +1,17 @@
 #include "actors/runtime/feed/partition_feed.hpp"
 
 #include <algorithm>
-#include <atomic>
 #include <iterator>
-#include <map>
 
 #include "actors/entity/row_key.hpp"
-#include "actors/runtime/feed/event_scan.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
 #include "base/bug.hpp"
 
 namespace resalehub {
 namespace {
 
-constexpr std::size_t round_events_max = 4096;
-/// The commands of a round share the queues of other partitions with the requests of clients.
-constexpr std::size_t round_accounts_max = 1024;
+/// The next round waits for an account for this long.
+constexpr milliseconds round_wait_max{2000};
 /// A fan-out that lags behind by more events reads them from the state store.
 constexpr std::size_t recent_events_max = 2 * round_events_max;
 constexpr int position_partition_shift = 44;
@@ -32,10 +28,9 @@ std::vector<feed_mark> marks_awaited_after(const feed_positions& feed, std::uint
 }
 
 /// A round ends at the next barrier. It leaves out later events too, which may follow a new one.
-std::size_t count_events_of_next_round(const feed_positions& feed) {
-  const auto barrier = feed.barriers.lower_bound({.after = feed.fanned_out + 1, .awaited = {}});
-  const auto end = barrier == feed.barriers.end() ? feed.last : barrier->after;
-  return std::min<std::size_t>(end - feed.fanned_out, round_events_max);
+std::uint64_t end_of_round_after(const feed_positions& feed, std::uint64_t seq) {
+  const auto barrier = feed.barriers.lower_bound({.after = seq + 1, .awaited = {}});
+  return barrier == feed.barriers.end() ? feed.last : barrier->after;
 }
 
 }  // namespace
@@ -67,128 +62,10 @@ std::set<feed_barrier> read_feed_barriers(const state_store& store,
   return barriers;
 }
 
-// -- one round of the fan-out ---------------------------------------------------------------------
-
-/// Responses arrive on the threads of other actors, and each changes only its own command. The
-/// partition's actor uses the round only while no response is outstanding.
-class fan_out_round final : public scan_sink,
-                            public response_sink,
-                            public std::enable_shared_from_this<fan_out_round> {
- public:
-  fan_out_round(entity_router& entities, keys::partition_number partition,
-                const feed_positions& from)
-      : entities_(entities),
-        partition_(partition),
-        range_(feed_range(partition, from.fanned_out, count_events_of_next_round(from))),
-        awaited_(marks_awaited_after(from, from.fanned_out)),
-        until_(from.fanned_out) {}
-
-  void start(steady_instant deadline) {
-    scan request;
-    if (awaited_.empty()) {
-      request = make_event_scan(range_);
-    } else {
-      request.index = fanned_out_index;
-      request.partition = awaited_.back().partition;
-    }
-    request.deadline = deadline_ = deadline;
-    request.sink = shared_from_this();
-    ++outstanding_;
-    entities_.list(std::move(request));
-  }
-
-  /// Starts with the first of `committed`, which must be the next event, and empties the accounts
-  /// of those that it takes. Returns false and does nothing if the round must wait at a barrier
-  /// first.
-  bool try_start_with(std::span<feed_event> committed, steady_instant deadline) {
-    if (!awaited_.empty()) return false;
-    make_commands(committed.first(std::min(committed.size(), range_.limit)));
-    send_unaccepted_commands(deadline);
-    return true;
-  }
-
-  /// After a failed scan or at a closed barrier, the round is complete without any events.
-  void deliver_scan(scan_response response) override {
-    const auto& rows = response.outcome;
-    if (rows && awaited_.empty()) {
-      auto events = events_in_rows(range_, *rows);
-      make_commands(events);
-      send_unaccepted_commands(deadline_);
-    } else if (rows && row_key::leading_number(rows->at(0).value) >= awaited_.back().seq) {
-      awaited_.pop_back();
-      start(deadline_);
-    }
-    --outstanding_;
-  }
-
-  void send_unaccepted_commands(steady_instant deadline) {
-    for (std::size_t i = 0; i < commands_.size(); ++i) {
-      if (commands_[i].is_accepted) continue;
-      request_envelope request;
-      request.to = commands_[i].to;
-      request.by = runtime_caller;
-      request.body = commands_[i].body;
-      request.deadline = deadline;
-      request.ticket = i;
-      request.sink = shared_from_this();
-      ++outstanding_;
-      entities_.send(std::move(request));
-    }
-  }
-
-  void deliver(std::vector<response_envelope> batch) override {
-    for (const auto& [ticket, outcome] : batch)
-      commands_[ticket].is_accepted = outcome.ok() || has_bug(bug::fan_out_not_retried);
-    outstanding_ -= batch.size();
-  }
-
-  bool is_waiting() const { return outstanding_ > 0; }
-  bool is_complete() const {
-    return std::all_of(commands_.begin(), commands_.end(),
-                       [](const log_command& one) { return one.is_accepted; });
-  }
-  bool is_full() const {
-    return commands_.size() >= round_accounts_max || until_ == range_.after + round_events_max;
-  }
-  std::uint64_t until() const { return until_; }
-
- private:
-  struct log_command {
-    event_log_id to;
-    std::string body;
-    bool is_accepted = false;
-  };
-
-  void make_commands(std::span<feed_event> events) {
-    std::map<user_id, std::vector<feed_event>> by_account;
-    for (auto& event : events) {
-      if (by_account.size() >= round_accounts_max) break;
-      for (const auto& account : std::exchange(event.accounts, {}))
-        by_account[account].push_back(event);
-      until_ = event.seq;
-    }
-    for (auto& [account, own] : by_account) {
-      const std::variant<append_events> command{
-          append_events{.partition = partition_, .events = std::move(own)}};
-      commands_.push_back({.to = event_log_of(account), .body = packed(command)});
-    }
-  }
-
-  entity_router& entities_;
-  keys::partition_number partition_;
-  event_range range_;
-  std::vector<feed_mark> awaited_;
-  std::uint64_t until_;  ///< `seq` of the round's last event
-  steady_instant deadline_;
-  std::vector<log_command> commands_;
-  std::atomic<std::size_t> outstanding_ = 0;
-};
-
-// -- the feed -------------------------------------------------------------------------------------
-
 void partition_feed::start_at(const feed_positions& stored) {
   positions_ = stored;
-  stored_fanned_out_ = stored.fanned_out;
+  sent_ = stored_fanned_out_ = stored.fanned_out;
+  delayed_.clear();
   committed_ = stored.last;
   unwritten_.clear();
   recent_.clear();
@@ -221,36 +98,49 @@ void partition_feed::write_rows(write_list& rows) {
 }
 
 void partition_feed::fan_out() {
-  if (round_ && round_->is_waiting()) return;
   const auto now = ports_.clock->steady_now();
-  if (round_ && round_->is_complete()) {
-    positions_.fanned_out = round_->until();
-    if (round_->is_full()) next_attempt_ = now;
-    round_.reset();
-  }
-  if (positions_.fanned_out >= committed_ || now < next_attempt_) return;
-  next_attempt_ = now + limits_.fan_out_interval;
-  const auto deadline = now + limits_.delivery_deadline;
-  if (round_) {
-    count(ports_.metrics, &runtime_metrics::fan_out_retries);
-    round_->send_unaccepted_commands(deadline);
-  } else {
-    start_round(deadline);
-  }
+  if (round_) continue_round(now);
+  delayed_.catch_up();
+  positions_.fanned_out = std::min(sent_, delayed_.complete_until());
+  if (!round_ && sent_ < committed_ && now >= next_attempt_ && !delayed_.is_full())
+    start_round(now);
 }
 
-void partition_feed::start_round(steady_instant deadline) {
+fan_out_round::event_filter partition_feed::skip_delayed() {
+  return [this](const user_id& account, std::uint64_t seq) {
+    return !delayed_.try_take_over(account, seq);
+  };
+}
+
+void partition_feed::start_round(steady_instant now) {
   const auto drop_recent_up_to = [this](std::uint64_t seq) {
     recent_.erase(recent_.begin(), std::ranges::upper_bound(recent_, seq, {}, &feed_event::seq));
   };
-  round_ = std::make_shared<fan_out_round>(*ports_.entities, partition_, positions_);
-  const auto after = positions_.fanned_out;
-  drop_recent_up_to(after);
-  const bool has_next_event = !recent_.empty() && recent_.front().seq == after + 1;
-  if (has_next_event &&
-      round_->try_start_with(std::span{recent_}.first(committed_ - after), deadline))
-    drop_recent_up_to(round_->until());
-  else round_->start(deadline);
+  const auto deadline = now + limits_.delivery_deadline;
+  next_attempt_ = now + limits_.fan_out_interval;
+  round_ = std::make_shared<fan_out_round>(*ports_.entities, partition_, sent_,
+                                           end_of_round_after(positions_, sent_));
+  drop_recent_up_to(sent_);
+  auto awaited = marks_awaited_after(positions_, sent_);
+  if (!awaited.empty() || recent_.empty() || recent_.front().seq != sent_ + 1)
+    return round_->read(std::move(awaited), deadline);
+  round_sent_at_ = now;
+  round_->send(std::span{recent_}.first(committed_ - sent_), skip_delayed(), deadline);
+  drop_recent_up_to(round_->until());
+}
+
+void partition_feed::continue_round(steady_instant now) {
+  if (!round_->has_sent()) {
+    if (round_->is_waiting()) return;
+    round_sent_at_ = now;
+    round_->send(skip_delayed(), now + limits_.delivery_deadline);
+  }
+  if (round_->is_waiting() && now < round_sent_at_ + round_wait_max) return;
+  for (const auto& one : round_->commands())
+    if (!one.is_accepted && !has_bug(bug::fan_out_not_retried)) delayed_.add(one);
+  sent_ = round_->until();
+  if (round_->is_full()) next_attempt_ = now;
+  round_.reset();
 }
 
 listed_row partition_feed::fanned_out_row() const {

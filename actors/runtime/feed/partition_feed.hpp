@@ -4,8 +4,8 @@
 /// Part of the entity host, on the partition's actor.
 ///
 /// The fan-out works in rounds. A round takes committed events, from memory or else from the state
-/// store, sends one command to each account,
-/// and repeats it until it is accepted; only then the next round starts. An event log ignores
+/// store, and sends one command to each account. An account that does not accept it in time catches
+/// up by itself (delayed_accounts.hpp), and the next round starts. An event log ignores
 /// positions that it has seen. So a new leader may start from an outdated position, and the fan-out
 /// needs no outbox rows, idempotency records or log entries in this partition. At a
 /// `feed_barrier` it waits for the fan-out of the other partition.
@@ -15,14 +15,12 @@
 #include <vector>
 
 #include "actors/ports/event_rows.hpp"
+#include "actors/runtime/feed/delayed_accounts.hpp"
 #include "actors/runtime/host_ports.hpp"
 #include "storage/state_store.hpp"
 #include "storage/write_list.hpp"
 
 namespace resalehub {
-
-/// Has one row. The leader answers a scan from memory, because the stored row may be outdated.
-inline constexpr std::string_view fanned_out_index = "feed_fanned_out";
 
 struct feed_positions {
   std::uint64_t last = 0;
@@ -33,8 +31,6 @@ struct feed_positions {
 feed_positions read_feed_positions(const state_store& store, keys::partition_number partition);
 std::set<feed_barrier> read_feed_barriers(const state_store& store,
                                           keys::partition_number partition);
-
-class fan_out_round;
 
 class partition_feed {
  public:
@@ -57,6 +53,7 @@ class partition_feed {
   void fan_out();
   bool is_fanned_out() const { return positions_.fanned_out == positions_.last; }
   listed_row fanned_out_row() const;
+  std::optional<waiting_delivery> find_oldest_delayed() const { return delayed_.find_oldest(); }
 
   /// Returns the marks that cover all events of this partition's entities so far.
   std::vector<feed_mark> end_marks() const;
@@ -65,7 +62,9 @@ class partition_feed {
   void add_barriers(const std::vector<feed_mark>& marks, write_list& rows);
 
  private:
-  void start_round(steady_instant deadline);
+  fan_out_round::event_filter skip_delayed();
+  void start_round(steady_instant now);
+  void continue_round(steady_instant now);
 
   keys::partition_number partition_;
   const host_ports& ports_;
@@ -77,7 +76,10 @@ class partition_feed {
   /// The newest written events that no round has taken. It may lack older ones, but has no gap.
   std::vector<feed_event> recent_;
   std::shared_ptr<fan_out_round> round_;
+  std::uint64_t sent_ = 0;  ///< `seq` of the last event of the finished rounds
+  steady_instant round_sent_at_;
   steady_instant next_attempt_;
+  delayed_accounts delayed_{partition_, ports_, limits_};
 };
 
 }  // namespace resalehub

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/entity/retention_rule.hpp"
+#include "actors/entity/row_key.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
 #include "base/bug.hpp"
 #include "base/encoding/compact_names.hpp"
@@ -135,8 +136,9 @@ struct row_counter final : write_visitor {
 
 }  // namespace
 
-request_id delivery_request_id(std::string_view key) {
-  auto id = derive_request_id("outbox", key);
+request_id delivery_request_id(std::string_view key, const queued_send& delivery) {
+  auto id = delivery.at ? derive_request_id(key, row_key::of_id(delivery.to), delivery.command)
+                        : derive_request_id("outbox", key);
   const auto version = sender_version_of(key);
   for (std::size_t i = 0; i < sizeof version; ++i)
     id.bytes[i] = static_cast<std::uint8_t>(version >> (8 * i));
@@ -200,13 +202,12 @@ std::vector<outgoing_delivery> write_decision(const commit_context& context,
   return std::move(writer.deliveries);
 }
 
-void write_idempotency_record(keys::partition_number partition, instant now,
+void write_idempotency_record(keys::partition_number partition, std::uint32_t day,
                               const request_id& request, idempotency_record record,
-                              write_list& rows) {
+                              std::uint32_t format, write_list& rows) {
   if (record.row) record.given.bytes.clear();
-  rows.put(family::requests,
-           keys::idempotency_record_key(partition, idempotency_day_of(now), request),
-           to_compact_form(encoded(record)));
+  rows.put(family::requests, keys::idempotency_record_key(partition, day, request),
+           to_compact_form(encoded(record), format));
 }
 
 std::optional<idempotency_record> read_idempotency_record(

@@ -27,8 +27,9 @@ struct post_commit_effects {
 };
 
 /// Returns the request id of the delivery with this outbox key. It is a hash of the key, except for
-/// the first four bytes: they carry the sender's version to the receiver.
-request_id delivery_request_id(std::string_view key);
+/// the first four bytes: they carry the sender's version to the receiver. `cluster recover` can
+/// make a sender use a key again, so since data format 9 the hash covers the command, too.
+request_id delivery_request_id(std::string_view key, const queued_send& delivery);
 /// Returns `stored_commit::cause` for the decision on this request.
 std::uint32_t cause_of(const request_envelope& request);
 
@@ -57,11 +58,11 @@ struct commit_context {
                                                             post_commit_effects& effects);
 
 /// Stores the response to a request, so that retries get the same response. The record is stored
-/// under the day of `now`. If the response is in a row of its own, the record only refers to that
+/// under `day`. If the response is in a row of its own, the record only refers to that
 /// row.
-void write_idempotency_record(keys::partition_number partition, instant now,
+void write_idempotency_record(keys::partition_number partition, std::uint32_t day,
                               const request_id& request, idempotency_record record,
-                              write_list& rows);
+                              std::uint32_t format, write_list& rows);
 /// Returns the first record that exists under one of the keys. A response in a row of its own is
 /// copied into the record; `row` stays set only if that row is missing.
 std::optional<idempotency_record> read_idempotency_record(

@@ -51,6 +51,13 @@ problem key_reused_problem() {
   return {code::idempotency_key_reused, "this key was used for a request with another body"};
 }
 
+/// Only a deposed leader sends such an attempt, or a sender that `cluster recover` has turned back.
+problem refuse_ended_delivery(const request_envelope& request) {
+  log_event(log_level::warning, "delivery_outdated",
+            {{"sender", to_text(person_or_entity(request.by))}, {"receiver", to_text(request.to)}});
+  return {code::gone, "the sender has confirmed that this delivery has ended"};
+}
+
 /// Returns the response to a retry whose body has this fingerprint.
 result<answer> replay_record(idempotency_record record, std::uint64_t fingerprint) {
   if (record.row) return mark_as_replay(erased_response_problem());
@@ -136,6 +143,7 @@ void entity_host::accept_request(request_envelope request) {
     return refuse({code::overloaded, "erasures wait for the split or merge of this partition"});
   const bool is_keyed = request.mode == request_mode::keyed;
   if (is_keyed && try_join_first_attempt(request)) return;
+  if (expiry_.has_ended(request)) return refuse(refuse_ended_delivery(request));
   const bool runs_rules = is_command(request) || request.mode == request_mode::query;
   if (runs_rules && request.trigger_key.empty() && breaker_.is_paused(request.to, now)) {
     count(ports_.metrics, &runtime_metrics::requests_paused);
@@ -231,6 +239,8 @@ void entity_host::on_record_read(std::uint64_t number, std::optional<idempotency
     auto outcome = replay_record(*std::move(record), entry->envelope.fingerprint);
     if (outcome) outcome->commit = {.partition = number_, .index = committed_index_};
     respond_and_erase(number, outcome);
+  } else if (expiry_.has_ended(entry->envelope)) {
+    respond_and_erase(number, refuse_ended_delivery(entry->envelope));
   } else if (is_refused_on_full_disk(entry->envelope, ports_)) {
     respond_and_erase(number, full_disk_problem());
   }
@@ -368,6 +378,7 @@ void entity_host::on_decision(entity_response& response, pending_request& entry)
   if (std::holds_alternative<reply_deferred>(decision.reply.content)) {
     entry.phase = request_phase::deferred;
     entry.envelope.body = std::move(response.deferred_command);
+    expiry_.on_deferred(entry.envelope);
     requests_.index_by_request_id(number, entry.envelope.id);
   } else {
     reply = answer{.bytes = std::move(std::get<reply_bytes>(decision.reply.content).bytes),
@@ -401,7 +412,8 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
                       .fingerprint = entry.envelope.fingerprint,
                       .given = *reply,
                       .refused = {},
-                      .row = decision.reply_row},
+                      .row = decision.reply_row,
+                      .is_view = decision.is_reply_for_clients},
                      response.at);
     respond_after_commit(response.request_number, entry, std::move(*reply));
   }
@@ -426,7 +438,7 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
       response, slot, batches_.open.rows, batches_.open.histories, batches_.open.effects);
   feed_.append(std::move(decision.feed_events), batches_.open.rows);
   count(ports_.metrics, &runtime_metrics::commits);
-  for (auto& delivery : deliveries) start_delivery(std::move(delivery));
+  for (auto& delivery : deliveries) start_delivery(std::move(delivery), response.at);
 }
 
 /// Erases the timer or outbox row that caused this request, in the same log entry as its decision.
@@ -453,6 +465,7 @@ void entity_host::answer_deferred_request(const entity_response& response,
     // A previous leader received this request, so it is not in the table. Add it: a retry may
     // arrive before the idempotency record is applied, and must find the outcome here.
     request_envelope envelope{.to = response.entity, .id = reply.request};
+    if (const auto day = expiry_.marks().deferred; day > 0) envelope.delivery_day = day;
     number = requests_.add(std::move(envelope));
     requests_.index_by_request_id(number, reply.request);
     entry = requests_.find(number);
@@ -476,8 +489,12 @@ void entity_host::answer_deferred_request(const entity_response& response,
 }
 
 void entity_host::store_response(pending_request& entry, idempotency_record record, instant now) {
-  write_idempotency_record(number_, now, entry.envelope.id, std::move(record), batches_.open.rows);
-  idempotency_days_.add_day(idempotency_day_of(now));
+  const auto& request = entry.envelope;
+  if (!request.delivery_day || record.given.bytes.empty()) record.is_view.reset();
+  const auto day = std::max(idempotency_day_of(now), request.delivery_day.value_or(0));
+  write_idempotency_record(number_, day, request.id, std::move(record),
+                           ports_.entities->cluster_format(), batches_.open.rows);
+  idempotency_days_.add_day(day);
   entry.recorded = true;
 }
 
@@ -651,15 +668,25 @@ void entity_host::on_applied(std::uint64_t index) {
 
 // -- scans ----------------------------------------------------------------------------------------
 
+/// Returns nothing for an index that is read from the state store.
+std::optional<std::vector<listed_row>> entity_host::read_from_memory(std::string_view index) {
+  if (index == fanned_out_index) return std::vector{feed_.fanned_out_row()};
+  if (index == delivery_marks_index) return std::vector{expiry_.answer_scan()};
+  std::vector<listed_row> rows;
+  if (index == unfilled_slots_index)
+    rows.push_back({number_, {}, packed(fill_.count_unfilled(slots_.ownership().slots))});
+  else if (index == waiting_deliveries_index)
+    for (const auto& one : find_oldest_deliveries())
+      rows.push_back({number_, one.receiver, packed(one)});
+  else return std::nullopt;
+  return rows;
+}
+
 void entity_host::accept_scan(scan request) {
   auto refuse = [&](problem why) { request.sink->deliver_scan({request.ticket, std::move(why)}); };
   if (!leading_) return refuse({code::shard_unavailable, "this node does not lead the partition"});
-  if (request.index == fanned_out_index)
-    return request.sink->deliver_scan({request.ticket, std::vector{feed_.fanned_out_row()}});
-  if (request.index == unfilled_slots_index) {
-    const listed_row row{number_, {}, packed(fill_.count_unfilled(slots_.ownership().slots))};
-    return request.sink->deliver_scan({request.ticket, std::vector{row}});
-  }
+  if (auto rows = read_from_memory(request.index))
+    return request.sink->deliver_scan({request.ticket, *std::move(rows)});
   if (scans_.size() >= limits_.pending_requests_max)
     return refuse({code::overloaded, "too many scans wait for this partition"});
   const auto needed = scan_queue::reads_only_its_index(request)

@@ -127,6 +127,7 @@ class entity_host {
   const decision_batches& batches() const { return batches_; }
   partition_feed& feed() { return feed_; }
   fill_sweep& fill() { return fill_; }
+  idempotency_expiry& expiry() { return expiry_; }
   void set_memory_budget(std::size_t bytes) {
     entities_.set_memory_budget(bytes);
     entities_.evict_over_budget(batches_.applied);
@@ -170,6 +171,8 @@ class entity_host {
   void pass_gate(std::uint64_t number, const request_envelope& request);
   void release_delayed_requests();
 
+  std::optional<std::vector<listed_row>> read_from_memory(std::string_view index);
+
   void start_erasure_step();
   void on_erasure_step(std::uint64_t number, erasure_outcome outcome);
   std::optional<slot_range> slots_if_undisturbed() const;
@@ -177,7 +180,7 @@ class entity_host {
   served_slots::host_parts make_slot_parts();
 
   void start_deliveries();
-  void start_delivery(outgoing_delivery delivery);
+  void start_delivery(outgoing_delivery delivery, instant at);
   std::optional<request_envelope> make_chain_request(const outgoing_delivery& delivery);
   std::optional<result<std::string>> take_chain_outcome(const entity_response& response,
                                                         const pending_request& entry);
@@ -185,7 +188,9 @@ class entity_host {
                          result<std::string> outcome);
   void move_chains_to_outbox();
   void store_in_outbox(outgoing_delivery delivery);
-  void enqueue_if_served(outgoing_delivery delivery);
+  void enqueue_if_served(outgoing_delivery delivery, bool is_inherited = false);
+  std::vector<waiting_delivery> find_oldest_deliveries();
+  void post_oldest_deliveries();
   void erase_finished_deliveries();
   void report_outcome_to_sender(const std::string& key, const std::string& tag,
                                 result<std::string> outcome);
@@ -220,9 +225,6 @@ class entity_host {
   bool leading_ = false;
   std::uint64_t leadership_ = 0;  ///< see `answer::leadership`
   bool draining_ = false;
-  idempotency_expiry expiry_{
-      number_,  limits_.idempotency_records_erased_max, reads_, batches_, idempotency_days_,
-      draining_};
   erasure_queue erasures_{number_,
                           ports_,
                           reads_,
@@ -231,6 +233,17 @@ class entity_host {
                           requests_,
                           std::bind_front(&entity_host::on_erasure_step, this)};
   served_slots slots_{number_, make_slot_parts()};
+  idempotency_expiry expiry_{number_,
+                             {.ports = ports_,
+                              .limits = limits_,
+                              .reads = reads_,
+                              .batches = batches_,
+                              .days = idempotency_days_,
+                              .deliveries = outbox_,
+                              .slots = slots_,
+                              .is_draining = draining_}};
+  /// Set while this partition has entries on the node's `delivery_board`.
+  std::optional<steady_instant> posted_deliveries_at_;
 
   /// The deliveries of the open batch that their receivers are deciding, by request number.
   std::map<std::uint64_t, outgoing_delivery> running_chain_steps_;

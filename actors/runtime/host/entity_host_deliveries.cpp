@@ -7,10 +7,13 @@
 #include "actors/runtime/row_slots.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
 #include "base/bug.hpp"
+#include "base/encoding/compact_names.hpp"
 #include "storage/keys.hpp"
 
 namespace resalehub {
 namespace {
+
+constexpr milliseconds delivery_board_interval{1000};
 
 /// Returns the command that passes the outcome of a delivery to its sender.
 std::string encode_answer_command(const std::string& tag, result<std::string> outcome) {
@@ -39,7 +42,9 @@ void entity_host::start_deliveries() {
 
 /// Starts a delivery as a step of a chain if possible. Otherwise the outbox sends it after the
 /// commit.
-void entity_host::start_delivery(outgoing_delivery delivery) {
+void entity_host::start_delivery(outgoing_delivery delivery, instant at) {
+  if (has_format<9>(ports_.entities->cluster_format()))
+    std::visit([at](auto& one) { one.at = at; }, delivery.effect);
   auto request = make_chain_request(delivery);
   if (!request) return store_in_outbox(std::move(delivery));
   const auto id = request->id;
@@ -61,9 +66,8 @@ std::optional<request_envelope> entity_host::make_chain_request(const outgoing_d
     const auto port = ports_.external_ports.find(call->port);
     if (port != ports_.external_ports.end())
       request = port->second->as_entity_request(call->key, call->request);
-  } else if (const auto& command = std::get<queued_send>(delivery.effect);
-             slots_.serves(command.to.slot)) {
-    request = make_delivery_request(delivery.key, command, *ports_.map);
+  } else if (slots_.serves(std::get<queued_send>(delivery.effect).to.slot)) {
+    request = outbox_.make_request(delivery.key, delivery.effect);
   }
   if (!request || !slots_.serves(request->to.slot)) return std::nullopt;
   const bool is_retry = requests_.find(request->id).second != nullptr;
@@ -106,7 +110,7 @@ void entity_host::finish_chain_step(entity_response& response, pending_request& 
     queued_send to_sender{.to = keys::parse_outbox(key).entity,
                           .command = encode_answer_command(tag, std::move(outcome)),
                           .tag = {}};
-    start_delivery({.key = std::move(key), .effect = std::move(to_sender)});
+    start_delivery({.key = std::move(key), .effect = std::move(to_sender)}, response.at);
   }
 }
 
@@ -117,13 +121,33 @@ void entity_host::move_chains_to_outbox() {
 }
 
 void entity_host::store_in_outbox(outgoing_delivery delivery) {
-  batches_.open.rows.put(family::queue, delivery.key, to_compact_form(encoded(delivery.effect)));
+  batches_.open.rows.put(
+      family::queue, delivery.key,
+      to_compact_form(encoded(delivery.effect), ports_.entities->cluster_format()));
   batches_.open.effects.deliveries.push_back(std::move(delivery));
 }
 
-void entity_host::enqueue_if_served(outgoing_delivery delivery) {
+void entity_host::enqueue_if_served(outgoing_delivery delivery, bool is_inherited) {
   if (const auto slot = slot_of_queue_row(delivery.key); !slot || slots_.serves(*slot))
-    outbox_.enqueue(std::move(delivery.key), std::move(delivery.effect));
+    outbox_.enqueue(std::move(delivery.key), std::move(delivery.effect), is_inherited);
+}
+
+std::vector<waiting_delivery> entity_host::find_oldest_deliveries() {
+  auto found = outbox_.find_oldest(ports_.clock->now());
+  if (auto event = feed_.find_oldest_delayed(); event && leading_)
+    found.push_back(*std::move(event));
+  return found;
+}
+
+void entity_host::post_oldest_deliveries() {
+  const auto now = ports_.clock->steady_now();
+  const bool has_any = leading_ && (!outbox_.empty() || !feed_.is_fanned_out());
+  const bool is_current = posted_deliveries_at_
+                              ? has_any && now < *posted_deliveries_at_ + delivery_board_interval
+                              : !has_any;
+  if (is_current || ports_.metrics == nullptr) return;
+  ports_.metrics->waiting_deliveries.post(number_, find_oldest_deliveries(), ports_.clock->now());
+  posted_deliveries_at_ = has_any ? std::optional{now} : std::nullopt;
 }
 
 /// Finished deliveries are not worth a log entry of their own, so their rows wait for the next

@@ -19,7 +19,8 @@ constexpr milliseconds held_timer_pause{5000};
 bool is_timer_held(const entity_kind& kind, instant due, const host_ports& ports) {
   if (kind.timers_move_money && due > earliest_time(ports)) return true;
   const auto operations = operations_of(ports);
-  return operations && (operations->is_copy ? !kind.has_timers_in_copy : operations->is_in_outage);
+  return operations && (operations->awaits_reconciliation() ? !kind.has_timers_in_copy
+                                                            : operations->is_in_outage);
 }
 
 }  // namespace
@@ -39,25 +40,27 @@ void entity_host::tick() {
   const auto now = ports_.clock->now();
   if (state_of_clock(ports_) == clock_state::right) {
     timers_.fire_due(now, slots_.served());
-    expiry_.tick(now);
+    expiry_.tick();
   }
   start_deliveries();
   erase_finished_deliveries();
   feed_.fan_out();
+  post_oldest_deliveries();
 }
 
 std::optional<instant> entity_host::idle_until() const {
   const bool has_requests = requests_.size() > 0 || scans_.size() > 0;
   const bool has_rows = has_rows_to_propose() || !batches_.in_flight.empty();
-  const bool has_deliveries =
-      !outbox_.empty() || !finished_deliveries_.empty() || !feed_.is_fanned_out();
+  const bool has_deliveries = !outbox_.empty() || !finished_deliveries_.empty() ||
+                              !feed_.is_fanned_out() || posted_deliveries_at_;
   const auto next_timer = timers_.idle_until();
   const auto next_sweep = sweep_.idle_until();
   const auto next_fill = fill_.idle_until(slots_.served());
+  const auto next_expiry = expiry_.idle_until();
   if (has_requests || has_rows || has_deliveries || !next_timer || !next_sweep || !next_fill ||
-      totals_.has_work() || slots_.is_moving_slots() || breaker_.has_failures())
+      !next_expiry || totals_.has_work() || slots_.is_moving_slots() || breaker_.has_failures())
     return std::nullopt;
-  return std::min({*next_timer, *next_sweep, *next_fill, expiry_.idle_until()});
+  return std::min({*next_timer, *next_sweep, *next_fill, *next_expiry});
 }
 
 void entity_host::fire_timer(std::string key, std::string command) {
@@ -139,7 +142,6 @@ served_slots::host_parts entity_host::make_slot_parts() {
   };
   const auto on_adopted = [this](const idempotency_days& days) {
     for (const auto day : days.all()) idempotency_days_.add_day(day);
-    expiry_.check_again();
     timers_.on_armed({});
   };
   return {.ports = ports_,
@@ -197,6 +199,7 @@ void entity_host::start_leading(std::uint64_t term) {
   struct stored_work {
     slot_ownership ownership;
     idempotency_days days;
+    delivery_marks marks;
     feed_positions feed;
     audit_log::last_rows audit_rows;
     std::vector<outgoing_delivery> deliveries;
@@ -210,6 +213,7 @@ void entity_host::start_leading(std::uint64_t term) {
         return stored_work{
             .ownership = ownership,
             .days = idempotency_days::read(store, partition),
+            .marks = read_delivery_marks(store, partition),
             .feed = read_feed_positions(store, partition),
             .audit_rows = audit_log::read_last_rows(store, partition),
             .deliveries = read_outbox(store, partition),
@@ -220,13 +224,14 @@ void entity_host::start_leading(std::uint64_t term) {
         leading_ = true;
         slots_.start_with(stored.ownership);
         idempotency_days_ = std::move(stored.days);
+        expiry_.start_at(stored.marks);
         feed_.start_at(stored.feed);
         audit_log_.start_at(std::move(stored.audit_rows));
         totals_.start_at(std::move(stored.totals));
         fill_.start_at(std::move(stored.fill));
         sweep_.start();
         if (has_bug(bug::outbox_not_loaded)) return;
-        for (auto& delivery : stored.deliveries) enqueue_if_served(std::move(delivery));
+        for (auto& delivery : stored.deliveries) enqueue_if_served(std::move(delivery), true);
         start_deliveries();
       });
 }
@@ -238,10 +243,10 @@ void entity_host::stop_leading(const problem& why) {
   reads_.cancel_all();
   sweep_.stop();
   erasures_.clear();
-  expiry_.stop();
   if (!has_bug(bug::uncommitted_state_kept)) entities_.evict_all();
   scans_.refuse_all(why);
   outbox_.clear();
+  post_oldest_deliveries();
   running_chain_steps_.clear();
   finished_deliveries_.clear();
   timers_.clear();

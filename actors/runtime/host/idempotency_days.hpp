@@ -25,6 +25,7 @@ class idempotency_days {
   /// until it is applied.
   void add_day(std::uint32_t day) { days_.insert(day); }
   void drop_before(std::uint32_t day) { days_.erase(days_.begin(), days_.lower_bound(day)); }
+  bool has_day_before(std::uint32_t day) const { return !days_.empty() && *days_.begin() < day; }
   /// Returns all days that may have records. Some may lie in the future, if a previous leader's
   /// clock was ahead.
   const std::set<std::uint32_t>& all() const { return days_; }

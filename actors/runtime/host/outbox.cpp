@@ -1,6 +1,7 @@
 #include "actors/runtime/host/outbox.hpp"
 
 #include <algorithm>
+#include <array>
 #include <caf/actor.hpp>
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>
@@ -41,8 +42,8 @@ request_envelope make_delivery_request(const std::string& key, const queued_send
   request.record_refusal = true;
   const auto initial = initial_partition_of(request.by.slot, map.initial_count());
   const bool has_moved = !request.by.is_none() && keys::partition_of_key(key) != initial;
-  request.id =
-      has_moved ? delivery_request_id(key_in_partition(key, initial)) : delivery_request_id(key);
+  request.id = has_moved ? delivery_request_id(key_in_partition(key, initial), delivery)
+                         : delivery_request_id(key, delivery);
   request.body = delivery.command;
   if (request.by.is_none()) request.by = operator_caller;  // `resalehub restore` has added it
   return request;
@@ -79,15 +80,27 @@ outbox::outbox(caf::actor_addr partition, const host_ports& ports, const host_li
       on_delivered_(std::move(on_delivered)),
       sink_(std::make_shared<partition_response_sink>(std::move(partition))) {}
 
-void outbox::enqueue(std::string key, queued_effect effect) {
-  auto [at, is_new] = items_.try_emplace(std::move(key), pending_delivery{std::move(effect)});
+void outbox::enqueue(std::string key, queued_effect effect, bool is_inherited) {
+  auto [at, is_new] = items_.try_emplace(
+      std::move(key), pending_delivery{.effect = std::move(effect), .is_inherited = is_inherited});
   if (is_new) queue_for(at->first, at->second.effect).ready.push_back(at->first);
 }
 
 outbox::delivery_queue& outbox::queue_for(const std::string& key, const queued_effect& effect) {
-  const auto* call = std::get_if<queued_call>(&effect);
-  if (call == nullptr) return sends_[std::get<queued_send>(effect).to.kind];
-  return calls_[{call->port, keys::parse_outbox(key).entity.kind}];
+  if (const auto* call = std::get_if<queued_call>(&effect))
+    return calls_[{call->port, keys::parse_outbox(key).entity.kind}];
+  const auto& to = std::get<queued_send>(effect).to;
+  return silent_partitions_.contains(ports_.map->partition_of(to.slot)) ? sends_to_silent_
+                                                                        : sends_[to.kind];
+}
+
+void outbox::note_response_of(const entity_id& receiver, const result<std::string>& outcome) {
+  const auto partition = ports_.map->partition_of(receiver.slot);
+  if (!outcome && (outcome.problem().code == code::deadline_exceeded ||
+                   outcome.problem().code == code::shard_unavailable))
+    silent_partitions_.insert(partition);
+  else if (silent_partitions_.erase(partition) > 0)
+    for (const auto& key : std::exchange(sends_to_silent_.ready, {})) mark_ready_to_send(key);
 }
 
 void outbox::start_deliveries(steady_instant now) {
@@ -96,6 +109,7 @@ void outbox::start_deliveries(steady_instant now) {
     retries_.erase(retries_.begin());
   }
   for (auto& [kind, sends] : sends_) start_ready_deliveries(sends, now);
+  start_ready_deliveries(sends_to_silent_, now);
   for (auto& [port, calls] : calls_) start_ready_deliveries(calls, now);
 }
 
@@ -108,8 +122,11 @@ void outbox::start_ready_deliveries(delivery_queue& queue, steady_instant now) {
   while (!queue.ready.empty() && queue.in_flight < limits_.outbox_in_flight) {
     const auto key = std::move(queue.ready.front());
     queue.ready.pop_front();
-    if (auto found = items_.find(key); found != items_.end())
-      start_attempt(key, found->second, now);
+    const auto found = items_.find(key);
+    if (found == items_.end()) continue;
+    if (auto& current = queue_for(key, found->second.effect); &current != &queue)
+      current.ready.push_back(key);
+    else start_attempt(key, found->second, now);
   }
 }
 
@@ -121,8 +138,8 @@ void outbox::start_attempt(const std::string& key, pending_delivery& entry, stea
   ++queue.in_flight;
   in_flight_.emplace(ticket, in_flight_delivery{key, &queue});
   const auto deadline = now + limits_.delivery_deadline;
-  if (const auto* command = std::get_if<queued_send>(&entry.effect)) {
-    auto request = make_delivery_request(key, *command, *ports_.map);
+  if (std::holds_alternative<queued_send>(entry.effect)) {
+    auto request = make_request(key, entry.effect);
     if (has_bug(bug::delivered_with_fresh_ids)) request.id = ports_.entropy->random_request_id();
     request.deadline = deadline;
     request.ticket = ticket;
@@ -133,12 +150,14 @@ void outbox::start_attempt(const std::string& key, pending_delivery& entry, stea
   const auto& call = std::get<queued_call>(entry.effect);
   auto port = ports_.external_ports.find(call.port);
   check(port != ports_.external_ports.end(), "a rule calls a port that this node has");
-  port->second->perform(
-      call.key, call.request, deadline,
-      [address = partition_, ticket](result<std::string> outcome) {
-        if (auto partition = caf::actor_cast<caf::actor>(address))
-          caf::anon_send(partition, external_call_result{ticket, std::move(outcome)});
-      });
+  const bool is_repeated =
+      (entry.is_inherited || entry.attempts > 0) && !has_bug(bug::repeated_call_unmarked);
+  std::invoke(is_repeated ? &external_port::repeat : &external_port::perform, port->second,
+              call.key, call.request, deadline,
+              [address = partition_, ticket](result<std::string> outcome) {
+                if (auto partition = caf::actor_cast<caf::actor>(address))
+                  caf::anon_send(partition, external_call_result{ticket, std::move(outcome)});
+              });
 }
 
 void outbox::on_delivery_result(std::uint64_t ticket, result<std::string> outcome,
@@ -151,6 +170,8 @@ void outbox::on_delivery_result(std::uint64_t ticket, result<std::string> outcom
   in_flight_.erase(found);
   auto entry = items_.find(key);
   if (entry == items_.end()) return;
+  if (const auto* sent = std::get_if<queued_send>(&entry->second.effect))
+    note_response_of(sent->to, outcome);
   if (!outcome && is_retryable(outcome.problem())) {
     retry_later(key, now);
     return;
@@ -179,6 +200,7 @@ void outbox::remove_slots(slot_range slots) {
   std::erase_if(items_, [&](const auto& item) { return is_removed(item.first); });
   std::erase_if(retries_, [&](const auto& retry) { return is_removed(retry.second); });
   for (auto& [kind, sends] : sends_) std::erase_if(sends.ready, is_removed);
+  std::erase_if(sends_to_silent_.ready, is_removed);
   for (auto& [port, calls] : calls_) std::erase_if(calls.ready, is_removed);
   // A running attempt still counts against the limit, but its result finds no delivery.
   for (auto& [ticket, attempt] : in_flight_)
@@ -188,9 +210,59 @@ void outbox::remove_slots(slot_range slots) {
 void outbox::clear() {
   items_.clear();
   sends_.clear();
+  silent_partitions_.clear();
+  sends_to_silent_ = {};
   calls_.clear();
   retries_.clear();
   in_flight_.clear();
+}
+
+// -- ages -----------------------------------------------------------------------------------------
+
+std::vector<waiting_delivery> outbox::find_oldest(instant now) {
+  std::array<const decltype(items_)::value_type*, std::variant_size_v<queued_effect>> oldest{};
+  for (auto& item : items_) {
+    auto& entry = item.second;
+    if (!entry.since)
+      entry.since =
+          std::visit([now](const auto& one) { return one.at.value_or(now); }, entry.effect);
+    auto*& known = oldest.at(entry.effect.index());
+    if (known == nullptr || entry.since < known->second.since) known = &item;
+  }
+  std::vector<waiting_delivery> found;
+  for (const auto* item : oldest) {
+    if (item == nullptr) continue;
+    const auto& [key, entry] = *item;
+    const auto sender = keys::parse_outbox(key).entity;
+    const auto* call = std::get_if<queued_call>(&entry.effect);
+    found.push_back(
+        {.since = *entry.since,
+         .sender = sender.is_none() ? "restore" : to_text(sender),
+         .receiver = call != nullptr ? call->port : to_text(std::get<queued_send>(entry.effect).to),
+         .is_call = call != nullptr});
+  }
+  return found;
+}
+
+std::optional<std::uint32_t> outbox::day_of(const queued_effect& delivery) const {
+  const auto* sent = std::get_if<queued_send>(&delivery);
+  if (sent == nullptr || sent->is_idempotent) return std::nullopt;
+  return std::max(first_day_, idempotency_day_of(sent->at.value_or(instant{})));
+}
+
+std::uint32_t outbox::first_day_in_use() const {
+  std::uint32_t first = UINT32_MAX;
+  for (const auto& [key, entry] : items_)
+    first = std::min(first, day_of(entry.effect).value_or(first));
+  return first;
+}
+
+request_envelope outbox::make_request(const std::string& key, const queued_effect& delivery) const {
+  auto request = make_delivery_request(key, std::get<queued_send>(delivery), *ports_.map);
+  const auto day = day_of(delivery);
+  if (day && (*day > 0 || has_format<9>(ports_.entities->cluster_format())))
+    request.delivery_day = *day;
+  return request;
 }
 
 }  // namespace resalehub

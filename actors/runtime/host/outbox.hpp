@@ -13,11 +13,13 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <unordered_map>
 
 #include "actors/runtime/host_ports.hpp"
 #include "actors/runtime/stored_rows.hpp"
+#include "actors/runtime/waiting_delivery.hpp"
 #include "storage/state_store.hpp"
 
 namespace resalehub {
@@ -52,8 +54,8 @@ class outbox {
   outbox(caf::actor_addr partition, const host_ports& ports, const host_limits& limits,
          delivery_callback on_delivered);
 
-  /// Adds a delivery whose row is committed.
-  void enqueue(std::string key, queued_effect effect);
+  /// Adds a delivery whose row is committed. `is_inherited`: another leader may have attempted it.
+  void enqueue(std::string key, queued_effect effect, bool is_inherited = false);
   /// Starts as many deliveries as `outbox_in_flight` allows, including retries that are due.
   void start_deliveries(steady_instant now);
   /// Processes the response to a delivery: schedules a retry or calls `on_delivered`.
@@ -67,6 +69,18 @@ class outbox {
   void remove_slots(slot_range slots);
   void clear();
   bool empty() const { return items_.empty(); }
+  /// Returns the oldest command and the oldest call. A row without a time counts from the first
+  /// call of this function that sees it.
+  std::vector<waiting_delivery> find_oldest(instant now);
+
+  /// Deliveries from before this day count as its own (`delivery_marks::sent_before`).
+  void set_first_day(std::uint32_t day) { first_day_ = day; }
+  /// Returns the day to which a delivery belongs, or nothing if its receiver stores no record.
+  std::optional<std::uint32_t> day_of(const queued_effect& delivery) const;
+  /// Returns the earliest `day_of` all deliveries, or the highest number if none has one.
+  std::uint32_t first_day_in_use() const;
+  /// Adds the day to `make_delivery_request`. The delivery must be a command.
+  request_envelope make_request(const std::string& key, const queued_effect& delivery) const;
 
   /// Returns true if the next attempt may succeed after this problem.
   static bool is_retryable(const problem& why);
@@ -75,6 +89,8 @@ class outbox {
   struct pending_delivery {
     queued_effect effect;
     int attempts = 0;
+    bool is_inherited = false;
+    std::optional<instant> since = {};
   };
   struct delivery_queue {
     std::deque<std::string> ready;  ///< keys of the deliveries that can start now
@@ -85,6 +101,7 @@ class outbox {
     delivery_queue* queue;
   };
   delivery_queue& queue_for(const std::string& key, const queued_effect& effect);
+  void note_response_of(const entity_id& receiver, const result<std::string>& outcome);
   void mark_ready_to_send(const std::string& key);
   void start_ready_deliveries(delivery_queue& queue, steady_instant now);
   void start_attempt(const std::string& key, pending_delivery& entry, steady_instant now);
@@ -98,12 +115,17 @@ class outbox {
   std::unordered_map<std::string, pending_delivery> items_;
   /// Each entity kind and each port has a queue, so that a slow one delays only its own deliveries.
   std::map<kind_prefix, delivery_queue> sends_;
+  /// The partitions that have not answered their latest delivery. The commands to them have a queue
+  /// of their own, because each of their attempts takes until its deadline.
+  std::set<keys::partition_number> silent_partitions_;
+  delivery_queue sends_to_silent_;
   /// By port and kind of sender, so that a one-time code does not wait behind notifications.
   std::map<std::pair<std::string, kind_prefix>, delivery_queue> calls_;
   std::multimap<steady_instant, std::string> retries_;
   /// The deliveries that wait for a response, by the ticket of their request or call.
   std::unordered_map<std::uint64_t, in_flight_delivery> in_flight_;
   std::uint64_t next_ticket_ = 1;
+  std::uint32_t first_day_ = 0;
 };
 
 }  // namespace resalehub

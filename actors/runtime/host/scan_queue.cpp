@@ -87,7 +87,7 @@ void scan_queue::read_rows_and_respond(std::uint64_t number, const scan& request
           return problem{code::deadline_exceeded, "the scan was not served in time"};
         if (request.index == audit_index)
           return read_audit_rows(store, partition, slots, request, kinds, now,
-                                 operations && operations->is_copy);
+                                 operations && operations->awaits_reconciliation());
         if (request.index == totals_index) return read_totals_page(store, partition, request);
         if (is_personal_data_index(request.index))
           return read_personal_data(store, partition, slots, request, kinds);

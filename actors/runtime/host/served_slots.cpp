@@ -61,7 +61,7 @@ void served_slots::serve_adopted_slots(std::function<void()> then) {
         // A delivery of the other slots may have finished since the read.
         for (auto& [key, effect] : deliveries)
           if (is_sent_from(served_, key) && !is_sent_from(before, key))
-            host_.deliveries.enqueue(std::move(key), std::move(effect));
+            host_.deliveries.enqueue(std::move(key), std::move(effect), true);
         host_.on_adopted(days);
         then();
       });

@@ -231,23 +231,27 @@ class step_runner {
   }
 
   /// A response has no type, so it is replaced as a whole. The record stays, so that a retry is
-  /// still not executed again.
+  /// still not executed again. A delivery keeps its outcome, because its sender may not have it
+  /// yet.
   void redact_responses() {
     if (owned_.slots.contains(step_.person.slot) && !redact_feed()) return;
     entity_id position;
     if (!reader_.find_next(position) && position.is_none()) return drop_holder_rows();
-    step_.from = reader_.visit_rows(
-        family::requests, keys::partition_prefix(partition_), step_.from,
-        [this](std::string_view key, std::string_view value) {
-          const auto record = decode_idempotency_record(value);
-          if (record.given.bytes.empty() || !may_respond_with_personal_data(record.to)) return;
-          rows_.put(family::requests, key,
-                    encoded(idempotency_record{.to = record.to,
-                                               .fingerprint = 0,
-                                               .given = {},
-                                               .refused = erased_response_problem(),
-                                               .row = {}}));
-        });
+    step_.from =
+        reader_.visit_rows(family::requests, keys::partition_prefix(partition_), step_.from,
+                           [this](std::string_view key, std::string_view value) {
+                             auto record = decode_idempotency_record(value);
+                             if (record.given.bytes.empty() || !record.is_view.value_or(true) ||
+                                 !may_respond_with_personal_data(record.to))
+                               return;
+                             if (record.is_view.has_value()) record.given.bytes.clear();
+                             else
+                               record = {.to = record.to,
+                                         .given = {},
+                                         .refused = erased_response_problem(),
+                                         .row = {}};
+                             rows_.put(family::requests, key, encoded(record));
+                           });
     if (step_.from.empty()) step_.stage = stage::drop_holder_rows;
   }
 

@@ -7,6 +7,7 @@
 
 #include "actors/entity/index_rule.hpp"
 #include "actors/ports/event_rows.hpp"
+#include "actors/runtime/host/delivery_marks.hpp"
 #include "actors/runtime/host/slot_ownership.hpp"
 #include "actors/runtime/totals/filled_ranges.hpp"
 
@@ -29,8 +30,9 @@ struct move_step {
   slot_range slots = {};
   std::vector<feed_mark> earlier_events = {};  ///< of the adopted entities
   filled_ranges filled = {};                   ///< those of them that are in the totals
+  since_format<9, delivery_marks> marks = {};  ///< of the source, if it has any
 };
-RESALEHUB_DESCRIBE(move_step, action, fence, rows, slots, earlier_events, filled)
+RESALEHUB_DESCRIBE(move_step, action, fence, rows, slots, earlier_events, filled, marks)
 
 /// The position of a scan over all column families of a partition.
 struct partition_cursor {

@@ -42,6 +42,7 @@ void slot_receiver::store_step() {
     ownership = {.slots = ownership.slots.with(step_.slots), .version = step_.fence.move};
     host_.feed().add_barriers(step_.earlier_events, rows);
     host_.fill().adopt(step_.slots, step_.filled);
+    host_.expiry().adopt(step_.marks.value_or(delivery_marks{}));
     has_adopted_ = true;
   } else if (ownership.phase == move_phase::receiving) {
     ownership.phase = move_phase::clearing;

@@ -129,10 +129,12 @@ void slot_sender::release_slots() {
 
 void slot_sender::queue_adoption() {
   stage_ = stage::adopting;
-  queue_step({.action = move_action::adopt,
-              .slots = move_.slots,
-              .earlier_events = host_.feed().end_marks(),
-              .filled = host_.fill().filled_within(move_.slots)});
+  move_step step{.action = move_action::adopt,
+                 .slots = move_.slots,
+                 .earlier_events = host_.feed().end_marks(),
+                 .filled = host_.fill().filled_within(move_.slots)};
+  if (const auto& marks = host_.expiry().marks(); marks != delivery_marks{}) step.marks = marks;
+  queue_step(std::move(step));
 }
 
 void slot_sender::queue_step(move_step step) {

@@ -55,6 +55,7 @@ handler_result list_transactions(request_context& context) {
 constexpr int verify_scan_attempts_max = 5;
 /// Each split or merge changes the partition map three times.
 constexpr int verify_restarts_max = 9;
+constexpr milliseconds stuck_delivery_age = std::chrono::minutes{1};
 /// Less memory would make a file for every few records, and more does not make the check faster.
 constexpr std::size_t verify_memory_bytes_min = 64 * 1024;
 constexpr std::size_t verify_memory_bytes_max = 32 * 1024 * 1024;
@@ -98,9 +99,28 @@ task<result<done>> read_market_facts(request_context& context,
   co_return problem{code::shard_unavailable, "Verify when the splits and merges have ended."};
 }
 
+/// Returns the oldest first.
+task<result<std::vector<waiting_delivery>>> find_stuck_deliveries(request_context& context) {
+  const auto& services = context.services();
+  std::vector<waiting_delivery> stuck;
+  for (keys::partition_number p = 0; p < services.ports.partitions.count(); ++p) {
+    scan wanted{.index = std::string{waiting_deliveries_index},
+                .deadline = services.deadline(),
+                .partition = p};
+    CO_TRY(rows, co_await context.loop.entities->scan_index(std::move(wanted)));
+    for (const auto& row : rows)
+      if (waiting_delivery one;
+          unpack(row.value, one) && services.now() - one.since > stuck_delivery_age)
+        stuck.push_back(std::move(one));
+  }
+  std::ranges::sort(stuck, {}, &waiting_delivery::since);
+  co_return stuck;
+}
+
 /// Everything that computes or uses a file runs on the verify thread, in short steps, so that
 /// neither the event loop nor a shutdown waits for it.
 handler_result verify_market(request_context& context) {
+  CO_TRY(stuck, co_await find_stuck_deliveries(context));
   auto& thread = *context.services().verify_thread;
   std::unique_ptr<verify::checker> checker;
   const auto read = co_await read_market_facts(context, checker);
@@ -111,7 +131,11 @@ handler_result verify_market(request_context& context) {
   const auto failure = read ? checker->failure() : std::optional{read.problem()};
   std::string report;
   const std::function<void()> finish = [&] {
-    if (!failure) report = to_json(checker->report());
+    if (!failure) {
+      auto found = checker->report();
+      if (!stuck.empty()) found.stuck_deliveries = stuck;
+      report = to_json(found);
+    }
     checker.reset();
   };
   co_await thread.run(finish);

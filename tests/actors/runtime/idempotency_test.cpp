@@ -113,7 +113,9 @@ TEST_CASE("idempotency records are deleted after two days, in batches") {
   node.advance(milliseconds{1000});
   CHECK(node.rows_stored(family::requests) == 25);
   node.clock.at = node.clock.at + milliseconds{86'400'000};
-  node.advance(milliseconds{100});
+  // The partitions first confirm that their deliveries have ended.
+  for (int ticks = 0; ticks < 30 && node.rows_stored(family::requests) == 25; ++ticks)
+    node.advance(milliseconds{100});
   CHECK(node.rows_stored(family::requests) == 18);
   node.advance(milliseconds{1000});
   CHECK(node.rows_stored(family::requests) == 5);

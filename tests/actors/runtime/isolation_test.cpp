@@ -95,6 +95,7 @@ TEST_CASE("failing timers do not starve later ones, and fire after a repair", "[
   const auto due = node.clock.now() + milliseconds{100};
   for (int i = 0; i <= timers::fired_max; ++i) node.execute(ailing(i), tally::start_alarm{due});
   node.execute(numbered(0), tally::start_alarm{due + milliseconds{1}});
+  node.run();  // timers fire once their rows are applied
   current_ailment = ailment::throws;
   node.advance(milliseconds{500});
   CHECK(node.execute(numbered(0)) == "1 rings 1");

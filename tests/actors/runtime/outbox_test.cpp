@@ -14,6 +14,18 @@ struct unanswering_port final : external_port {
 
 }  // namespace
 
+TEST_CASE("a key that a recovered sender uses for another command gives another id", "[outbox]") {
+  const shared_partition_map map{1};
+  const entity_id order{"ord", 5, ulid{1}};
+  const auto id_of = [&](const std::string& command, instant at) {
+    return make_delivery_request(keys::outbox_key(0, order, 1),
+                                 {.to = order, .command = command, .at = at}, map)
+        .id;
+  };
+  CHECK(id_of("restock", {1}) != id_of("refund", {1}));
+  CHECK(id_of("restock", {1}) == id_of("restock", {2}));
+}
+
 TEST_CASE("calls that wait for one port do not delay those of another", "[outbox]") {
   unanswering_port webhooks;
   unanswering_port payments;

@@ -43,6 +43,7 @@ struct retention_fixture : mail_provider, marketplace_fixture {
   }
   /// Moves to the same time of a later day, and gives timers, the fan-out and the sweep some ticks.
   void skip_days(int days) {
+    node.run();  // a sweep plans with the rows that are applied
     day += days;
     node.clock.at = first_morning + day * whole_day;
     node.advance(milliseconds{2000});

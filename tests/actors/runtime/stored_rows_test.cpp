@@ -34,13 +34,16 @@ TEST_CASE("an idempotency record from before responses in rows is readable") {
 
 TEST_CASE("golden bytes of an idempotency record, with its response and with its row") {
   const idempotency_record answered{somebody, 5, {"{}", true, 9, false}, {}, {}};
-  CHECK(as_hex(encoded(answered)) == "85" + head + "a27b7d" + tail + "a3726f77c0");
+  const auto of_format_8 = from_hex("85" + head + "a27b7d" + tail + "a3726f77c0");
+  CHECK(encoded(decode_idempotency_record(of_format_8)) == encoded(answered));
+  const auto without_refusal = tail.substr(0, tail.find("a772656675736564"));
+  CHECK(as_hex(encoded(answered)) == "83" + head + "a27b7d" + without_refusal);
   const idempotency_record placed{somebody,
                                   5,
                                   {"", true, 9, false},
                                   {},
                                   row_location{"words", "a"}};
   CHECK(as_hex(encoded(placed)) ==
-        "85" + head + "a0" + tail + "a3726f7782a5696e646578a5776f726473a36b6579a161");
+        "84" + head + "a0" + without_refusal + "a3726f7782a5696e646578a5776f726473a36b6579a161");
   CHECK(decode_idempotency_record(encoded(placed)).row == placed.row);
 }

@@ -56,6 +56,7 @@ CASES = {
     "PartitionOverloaded": ("resalehub_entity_requests_queued_max", ONE, "4000x60"),
     "RequestsExpire": ("resalehub_entity_requests_expired_total", ONE, GROWING),
     "DeliveriesFail": ("resalehub_delivery_retries_total", GROWING, GROWING_FAST),
+    "DeliveryStuck": ("resalehub_oldest_delivery_age_seconds", "600x60", "0+60x60"),
     "MessagesFail": (EMAIL_ATTEMPTS % "failed", GROWING, GROWING_FAST),
     "EntityMemoryTooSmall": ("resalehub_entity_evictions_total", GROWING, GROWING_FAST),
     "EntityFailed": ("resalehub_entity_failures_total", ONE, GROWING),
