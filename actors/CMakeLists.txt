@@ -233,6 +233,7 @@ add_library(resalehub_actors STATIC
   money/payout.cpp
   money/payout_account.cpp
   money/provider_event.cpp
+  money/reconciliation.cpp
   money/yearly_sales.cpp
   membership/member_invitation.cpp
   promotion/auction.cpp

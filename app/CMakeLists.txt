@@ -27,6 +27,7 @@ add_library(resalehub_commands STATIC
   console.cpp
   ctl_command.cpp
   ctl_regions.cpp
+  ctl_restore.cpp
   ctl_top.cpp
   demo_command.cpp
   local_cluster.cpp

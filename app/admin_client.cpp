@@ -2,6 +2,7 @@
 
 #include "actors/accounts/user/user.hpp"
 #include "base/encoding/json.hpp"
+#include "gateway/providers/foreign_json.hpp"
 #include "gateway/routing/parameters.hpp"
 
 namespace resalehub {
@@ -24,6 +25,13 @@ struct found_accounts {
 };
 RESALEHUB_DESCRIBE(found_accounts, data, page)
 
+struct restore_finding_page {
+  std::vector<restore_finding> data;
+  raw_json page;
+};
+RESALEHUB_DESCRIBE(restore_finding_page, data, page)
+
+constexpr std::size_t restore_findings_max = 10'000;
 constexpr std::size_t response_bytes_max = 64u << 20;
 
 problem problem_from_response(const client_response& response) {
@@ -160,6 +168,23 @@ result<parsed_json<restore_status>> admin_client::read_restore() {
 
 result<parsed_json<restore_status>> admin_client::confirm_restore() {
   return fetch<restore_status>({"POST", "/admin/restore/confirm", "{}"});
+}
+
+result<parsed_json<restore_details>> admin_client::read_restore_details() {
+  return fetch<restore_details>({"GET", "/admin/restore/details", ""});
+}
+
+result<std::vector<restore_finding>> admin_client::list_restore_findings() {
+  std::vector<restore_finding> all;
+  for (std::string after; all.size() < restore_findings_max;) {
+    TRY(read,
+        fetch<restore_finding_page>({"GET", "/admin/restore/findings?limit=100" + after, ""}));
+    all.insert(all.end(), read.value.data.begin(), read.value.data.end());
+    const auto cursor = foreign_json::parse(read.json).text("/page/next_cursor");
+    if (cursor.empty()) break;
+    after = "&cursor=" + percent_encode(cursor);
+  }
+  return all;
 }
 
 result<parsed_json<encrypted_backup_part>> admin_client::read_backup(

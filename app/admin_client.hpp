@@ -19,6 +19,7 @@
 #include "gateway/api/operations/backups.hpp"
 #include "gateway/api/operations/cluster_admin_views.hpp"
 #include "gateway/api/operations/faults.hpp"
+#include "gateway/api/operations/restore.hpp"
 #include "gateway/providers/http_client.hpp"
 #include "search/client.hpp"
 
@@ -106,6 +107,9 @@ class admin_client {
   result<std::string> change_backup_lease(const backup_lease_body& wanted);
   result<parsed_json<restore_status>> read_restore();
   result<parsed_json<restore_status>> confirm_restore();
+  result<parsed_json<restore_details>> read_restore_details();
+  /// Returns at most 10,000.
+  result<std::vector<restore_finding>> list_restore_findings();
   /// These two concern only the node that answers.
   result<parsed_json<purge_status>> start_purge();
   result<parsed_json<purge_status>> read_purge();

@@ -331,9 +331,21 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
       ctl_action::purge);
   add("format", "Show the data format and the progress of an upgrade.", ctl_action::format)
       ->add_flag("--open", set.open, "Change to the new format now. This rules out a rollback.");
-  add("restore", "Show whether a restored market is still a copy.", ctl_action::restore)
-      ->add_flag("--confirm", set.confirm,
-                 "It agrees with the payment provider and replaces the original, which stops.");
+  auto* restore =
+      add("restore", "Show or confirm a restore, and what it has found.", ctl_action::restore);
+  auto* confirm = restore->add_flag(
+      "--confirm", set.confirm,
+      "Replace the original, which stops, and book what the providers did since the backup.");
+  restore->add_flag("--release", set.release,
+                    "Let money move although a provider does not answer.");
+  auto* refund =
+      restore->add_option("--refund", set.refunded_payment, "Refund a charge whose order is lost.")
+          ->type_name("PAYMENT")
+          ->excludes(confirm);
+  restore
+      ->add_option("--keep", set.kept_payment, "Keep such a charge, because its goods were sent.")
+      ->type_name("PAYMENT")
+      ->excludes(confirm, refund);
   auto* keep = add("keep", "Cancel the drain of a node.", ctl_action::keep);
   auto* remove =
       add("remove", "Remove a drained node from the cluster for good.", ctl_action::remove);

@@ -12,14 +12,13 @@ inline constexpr int exit_refused = 1;      ///< the command has failed, and may
 inline constexpr int exit_usage_error = 2;  ///< the command line, an option or a file is wrong
 
 inline constexpr std::string_view paused_money_advice =
-    "Refunds and payouts are paused. Compare the market with the payment provider, then run: "
+    "Refunds and payouts are paused. To compare with the providers and resume them, run: "
     "resalehub ctl restore --confirm";
 
 inline constexpr std::string_view copy_advice =
     "This market is a copy: messages, calls of providers, deadlines and backups are paused. Never "
     "confirm a rehearsal, because that stops the original: just delete it. If it replaces the "
-    "original, compare it with the payment provider, "
-    "then run: resalehub ctl restore --confirm";
+    "original, run: resalehub ctl restore --confirm";
 
 /// Prints "resalehub: SENTENCE" to standard error. Returns `exit_code`, for use in a return
 /// statement.

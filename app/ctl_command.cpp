@@ -9,6 +9,7 @@
 #include "app/admin_client.hpp"
 #include "app/console.hpp"
 #include "app/ctl_regions.hpp"
+#include "app/ctl_restore.hpp"
 #include "app/ctl_top.hpp"
 #include "app/local_cluster.hpp"
 #include "app/market_file.hpp"
@@ -156,7 +157,6 @@ class ctl_command {
   int show_or_switch_resizing();
   int purge_nodes();
   int show_or_open_gate();
-  int show_or_confirm_restore();
   int verify_market();
   int verify_index();
   int verify_audit_log();
@@ -202,7 +202,7 @@ int ctl_command::run() {
     case ctl_action::top: return run_top();
     case ctl_action::purge: return purge_nodes();
     case ctl_action::format: return show_or_open_gate();
-    case ctl_action::restore: return show_or_confirm_restore();
+    case ctl_action::restore: return run_ctl_restore(options_, cluster_, signals_);
     case ctl_action::verify: return verify_market();
     case ctl_action::verify_audit_log: return verify_audit_log();
     case ctl_action::roles: return set_roles();
@@ -443,27 +443,6 @@ int ctl_command::show_or_open_gate() {
   }
   if (!status) return print_refusal(status.problem().detail);
   return print(options_.json ? status->json : format_gate(status->value));
-}
-
-int ctl_command::show_or_confirm_restore() {
-  const auto status = options_.confirm ? cluster_.confirm_restore() : cluster_.read_restore();
-  if (!status) return print_refusal(status.problem().detail);
-  if (options_.json) return print(status->json);
-  const auto& [moment, restored_at, is_paused, is_a_copy] = status->value;
-  if (!moment || !restored_at) return print("this market was not restored");
-  auto text = "restored at " + to_rfc3339(*restored_at) + " to the state of " +
-              to_rfc3339(*moment) + "\n" +
-              std::string{is_a_copy == true ? copy_advice
-                          : is_paused       ? paused_money_advice
-                                            : "It replaces the original. Refunds and payouts run."};
-  if (!options_.confirm) return print(text);
-  const auto staff = cluster_.list_staff();
-  if (!staff) text += "\nThe staff could not be listed: " + staff.problem().detail;
-  else if (!staff->empty())
-    text +=
-        "\nThe staff have the roles, passwords and second factors of that moment. Check them:\n" +
-        format_table({"EMAIL", "ROLES"}, *staff);
-  return print(text);
 }
 
 int ctl_command::purge_nodes() {

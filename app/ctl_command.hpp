@@ -70,8 +70,11 @@ struct ctl_options {
   bool open = false;     ///< `format` opens the gate
   bool on = false;       ///< `resizing` turns automatic splits and merges on
   bool off = false;
-  bool confirm = false;  ///< `restore` ends the pause of refunds and payouts
-  bool dead = false;     ///< `remove` accepts a node that is lost and cannot be drained
+  bool confirm = false;          ///< `restore` lets the market replace the original
+  bool release = false;          ///< `restore` does not wait for the providers
+  std::string refunded_payment;  ///< for `restore`, like the next one
+  std::string kept_payment;
+  bool dead = false;  ///< `remove` accepts a node that is lost and cannot be drained
 };
 
 /// Runs the command, prints its result or an error, and returns the exit code.

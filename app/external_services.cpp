@@ -51,10 +51,11 @@ class external_services::port_forwarder final : public external_port {
   }
   void perform(const std::string& key, const std::string& request, steady_instant deadline,
                callback done) override {
-    const auto& [driver, is_sandbox] = *newest_.load();
-    if (serves_copy && !is_sandbox) done(problem{code::provider_error, copy_refusal});
-    else if (driver) driver->perform(key, request, deadline, std::move(done));
-    else done(problem{code::provider_error, "the external service is not available yet"});
+    if (auto* driver = find_driver(done)) driver->perform(key, request, deadline, std::move(done));
+  }
+  void repeat(const std::string& key, const std::string& request, steady_instant deadline,
+              callback done) override {
+    if (auto* driver = find_driver(done)) driver->repeat(key, request, deadline, std::move(done));
   }
   std::optional<request_envelope> as_entity_request(const std::string& key,
                                                     const std::string& request) override {
@@ -63,6 +64,15 @@ class external_services::port_forwarder final : public external_port {
   }
 
  private:
+  /// Fails the call and returns null if no driver may take it.
+  external_port* find_driver(const callback& done) const {
+    const auto& [driver, is_sandbox] = *newest_.load();
+    if (serves_copy && !is_sandbox) done(problem{code::provider_error, copy_refusal});
+    else if (driver) return driver.get();
+    else done(problem{code::provider_error, "the external service is not available yet"});
+    return nullptr;
+  }
+
   struct attachment {
     std::unique_ptr<external_port> driver;
     bool is_sandbox;

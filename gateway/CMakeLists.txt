@@ -252,6 +252,7 @@ add_library(resalehub_gateway STATIC
   api/operations/monitoring.cpp
   api/operations/node_monitor.cpp
   api/operations/old_metric_names.cpp
+  api/operations/restore.cpp
   api/operations/shop_errors.cpp
   api/operations/module.cpp
   api/accounts/joining.cpp

@@ -37,6 +37,7 @@ using payment_id = id<kind_prefix{"pay"}.packed>;
 using refund_id = id<kind_prefix{"rfd"}.packed>;
 using provider_event_id = id<kind_prefix{"pev"}.packed>;
 using books_id = id<kind_prefix{"bks"}.packed>;
+using reconciliation_id = id<kind_prefix{"rcn"}.packed>;
 using charge_id = id<kind_prefix{"sch"}.packed>;  ///< a payment inside the sandbox
 
 /// The text of an id in a request body. It accepts any text, so that a malformed id is refused by

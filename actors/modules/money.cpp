@@ -50,7 +50,9 @@ void add_payment(comparisons& sums, const payment_id& id, const payment::state& 
   const auto unit = s.details.amount.currency.text();
   sums.add_claim({id, topic::posted_at_provider, unit}, totals.at_provider());
   if (s.phase != payment::phase::captured) {
-    if (totals.captured == 0) return;
+    if (totals.captured == 0 ||
+        (s.lost_orders && !has_lost_orders(s, payment::lost_order_choice::refund)))
+      return;
     std::int64_t kept = 0;
     for (const auto& one : payment::positions_of(s))
       kept += one.kept() - one.submitted - one.waiting;
@@ -137,7 +139,7 @@ constexpr notification_rule money_notifications[] = {
 };
 
 RESALEHUB_KINDS(money_kinds, payment, provider_event, books, earning, balance, payout_account,
-                bank_account, payout, sandbox_bank, sandbox_charge)
+                bank_account, payout, reconciliation, sandbox_bank, sandbox_charge)
 
 area_module money_module() {
   return {.kinds = money_kinds(),

@@ -61,9 +61,14 @@ void apply_event(state& s, const advertising_charged& e) {
 }
 void apply_event(state& s, const claimed& e) {
   auto& one = find_or_add(s, e.amount.currency);
-  ++one.payouts;
-  one.advertising = 0;
-  s.leftovers.reset();
+  if (e.number) {
+    (one.adopted ? *one.adopted : one.adopted.emplace()).insert(*e.number);
+  } else {
+    ++one.payouts;
+    while (one.adopted && one.adopted->erase(one.payouts) > 0) ++one.payouts;
+    one.advertising = 0;
+    s.leftovers.reset();
+  }
   if (has_bug(bug::earning_claimed_twice) && one.payouts == 1) return;
   one.sums.available -= e.amount.amount;
 }
@@ -189,21 +194,26 @@ decision<event> with_schedule(state s, decision<event> d, const context& ctx) {
   return d;
 }
 
-/// `source` gets the id of that payout as its reply. The event has the change of `amount`.
-decision<event> add_to_next_payout(state s, const entity_id& source, const event& e,
-                                   const money& amount, const context& ctx) {
-  const payout_item item{.payout_id = next_payout_id(ctx.self, find_or_add(s, amount.currency)),
+store_row store_item(const payout_id& of, const entity_id& source, const money& amount,
+                     const context& ctx) {
+  const payout_item item{.payout_id = of,
                          .source_id = source,
                          .amount = amount,
                          .created_at = ctx.now};
-  return with_schedule(
-      std::move(s),
-      {.events = {e},
-       .reply = {.content = reply_value{item.payout_id}},
-       .effects = {store_row{.index = std::string{items_index},
-                             .key = to_text(item.payout_id) + row_key::ascending(ctx.version),
-                             .value = packed(item)}}},
-      ctx);
+  return {.index = std::string{items_index},
+          .key = to_text(of) + row_key::ascending(ctx.version),
+          .value = packed(item)};
+}
+
+/// `source` gets the id of that payout as its reply. The event has the change of `amount`.
+decision<event> add_to_next_payout(state s, const entity_id& source, const event& e,
+                                   const money& amount, const context& ctx) {
+  const auto next = next_payout_id(ctx.self, find_or_add(s, amount.currency));
+  return with_schedule(std::move(s),
+                       {.events = {e},
+                        .reply = {.content = reply_value{next}},
+                        .effects = {store_item(next, source, amount, ctx)}},
+                       ctx);
 }
 
 /// Completes a decision that changes the sums in this currency, so that `debts_index` follows. The
@@ -345,6 +355,66 @@ result<decision<event>> handle(const state& s, const reopen& c, const context& c
   return with_debt_row(s, c.amount.currency, std::move(d), ctx);
 }
 
+/// Completes a decision whose events have moved the amount from this payout to the next one.
+decision<event> move_to_next_payout(const state& s, const payout_id& from, const money& amount,
+                                    decision<event> d, const context& ctx) {
+  auto after = s;
+  for (const auto& e : d.events) balance::apply(after, e);
+  const auto next = next_payout_id(ctx.self, find_or_add(after, amount.currency));
+  if (amount.amount != 0) {
+    d.effects.emplace_back(store_item(from, from, {-amount.amount, amount.currency}, ctx));
+    d.effects.emplace_back(store_item(next, from, amount, ctx));
+  }
+  return with_schedule(s, with_debt_row(s, amount.currency, std::move(d), ctx), ctx);
+}
+
+result<decision<event>> handle(const state& s, const correct_claim& c, const context& ctx) {
+  const auto [excess, unit] = c.excess;
+  decision<event> d{.events = {booked{.currency = unit, .change = {.available = excess}}}};
+  ledger::post_payout(d.effects, ctx, excess > 0 ? ledger::reason::release : ledger::reason::claim,
+                      ctx.caller, seller_of(ctx.self), {std::abs(excess), unit});
+  return move_to_next_payout(s, payout_id{ctx.caller}, c.excess, std::move(d), ctx);
+}
+
+std::optional<std::uint64_t> find_payout_number(const entity_id& balance,
+                                                const currency_balance& one, const payout_id& id) {
+  for (std::uint64_t number = 0; number < one.payouts + lost_payouts_max; ++number)
+    if (next_payout_id(balance, {.currency = one.currency, .payouts = number}) == id) return number;
+  return std::nullopt;
+}
+
+result<decision<event>> handle(state s, const adopt_payout& c, const context& ctx) {
+  const auto [amount, unit] = c.amount;
+  const auto one = find_or_add(s, unit);
+  const auto number = find_payout_number(ctx.self, one, c.id);
+  if (!number || has_bug(bug::lost_transfer_ignored)) return entity_not_found();
+  decision<event> d;
+  if (*number >= one.payouts && !(one.adopted && one.adopted->contains(*number))) {
+    const bool is_next = *number == one.payouts;
+    const auto seller = seller_of(ctx.self);
+    claimed e{.payout = c.id, .amount = c.amount};
+    if (!is_next) e.number = *number;
+    d.events = {e};
+    ledger::post_payout(d.effects, ctx, ledger::reason::claim, c.id, seller, c.amount);
+    payout::create made{.details = {.id = c.id,
+                                    .seller_id = seller,
+                                    .amount = c.amount,
+                                    .created_at = c.created_at},
+                        .account_ref = c.account_ref,
+                        .retry_ms = s.destination.schedule.interval_ms};
+    if (is_next && s.leftovers && s.leftovers->account_ref == c.account_ref)
+      made.leftovers = s.leftovers;
+    d.effects.emplace_back(send_to(c.id, made));
+    // The items that have gathered so far belong to the next payout.
+    const money rest{(is_next ? one.sums.available : 0) - amount, unit};
+    d = move_to_next_payout(s, c.id, rest, std::move(d), ctx);
+    balance::apply(s, e);
+  }
+  // Pending earnings do not cover this debt: their orders may be cancelled as never shipped.
+  d.reply.content = reply_value{std::max<std::int64_t>(-find_or_add(s, unit).sums.available, 0)};
+  return d;
+}
+
 result<decision<event>> handle(const state& s, const charge_postage& c, const context& ctx) {
   const money change{-c.cost.amount, c.cost.currency};
   const booked e{.currency = change.currency, .change = {.available = change.amount}};
@@ -453,7 +523,9 @@ result<decision<event>> handle(const state& s, const erase_person& c, const cont
 }  // namespace
 
 RESALEHUB_SENDERS(sent<book, count_sale>{sent_by::entity<earning_id>},
-                  sent<reopen, add_leftovers, confirm_payout>{sent_by::entity<payout_id>},
+                  sent<reopen, add_leftovers, confirm_payout, correct_claim>{
+                      sent_by::entity<payout_id>},
+                  sent<adopt_payout>{sent_by::entity<reconciliation_id>},
                   sent<rate_years>{sent_by::entity<seller_report::seller_report_id>},
                   sent<tax_hold>{sent_by::entity<tax_record::tax_record_id>},
                   sent<write_off>{sent_by::operator_ | sent_by::entity<approval_id>},

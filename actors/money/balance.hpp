@@ -7,6 +7,7 @@
 /// (yearly_sales.hpp), and limits the person's credit, also that of a buyer (credit.hpp).
 
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -99,6 +100,8 @@ struct currency_balance {
   amounts sums = {};
   std::uint64_t payouts = 0;     ///< number of payouts so far
   std::int64_t advertising = 0;  ///< charged since the latest payout
+  /// The numbers above `payouts` that `adopt_payout` has used.
+  since_format<9, std::set<std::uint64_t>> adopted = {};
 };
 struct state {
   balance_id id;  ///< none until there is a payout account
@@ -119,7 +122,7 @@ struct state {
   static constexpr std::string_view packed_only_if_set[] = {
       "leftovers", "first_sales", "first_sales_until", "sold", "rating", "tax_hold"};
 };
-RESALEHUB_DESCRIBE(currency_balance, currency, sums, payouts, advertising)
+RESALEHUB_DESCRIBE(currency_balance, currency, sums, payouts, advertising, adopted)
 RESALEHUB_DESCRIBE(state, id, phase, currencies, destination, next_payout_at, version, held_until,
                    standing, leftovers, first_sales, first_sales_until, sold, rating, tax_hold,
                    credit)
@@ -140,6 +143,22 @@ struct book {
 struct reopen {
   money amount;
 };
+/// Sent by a payout whose transfer is smaller than its claim by this amount, which may be negative.
+struct correct_claim {
+  money excess;
+  static constexpr std::uint32_t since_format = 9;
+};
+/// Sent after a restore, for a payout that the provider has. Claims the amount and creates the
+/// payout, unless it exists. The reply is the seller's debt afterwards. Refused with not_found if
+/// the id is none of this balance's, up to the next `lost_payouts_max`.
+struct adopt_payout {
+  payout_id id;
+  money amount;
+  std::string account_ref;
+  instant created_at;
+  static constexpr std::uint32_t since_format = 9;
+};
+inline constexpr std::uint64_t lost_payouts_max = 10'000;
 /// Sent by a campaign. The reply is the sum of the pending and the available amount after the
 /// charge, or `no_funds` if the seller's credit is used up.
 struct charge_advertising {
@@ -187,6 +206,8 @@ RESALEHUB_DESCRIBE(count_sale, order, rule)
 RESALEHUB_DESCRIBE(add_leftovers, change)
 RESALEHUB_DESCRIBE(write_off, amount)
 RESALEHUB_DESCRIBE(book, order, currency, change, sold)
+RESALEHUB_DESCRIBE(correct_claim, excess)
+RESALEHUB_DESCRIBE(adopt_payout, id, amount, account_ref, created_at)
 RESALEHUB_DESCRIBE(reopen, amount)
 RESALEHUB_DESCRIBE(charge_advertising, cost)
 RESALEHUB_DESCRIBE(charge_postage, shipment, cost, released_credit)
@@ -206,6 +227,7 @@ struct advertising_charged {
 struct claimed {
   payout_id payout;
   money amount;
+  since_format<9, std::uint64_t> number = {};  ///< set if the payout is not the next one
 };
 struct destination_set {
   balance_id id;
@@ -242,7 +264,7 @@ RESALEHUB_DESCRIBE(counted, change)
 RESALEHUB_DESCRIBE(rated, rating)
 RESALEHUB_DESCRIBE(booked, currency, change)
 RESALEHUB_DESCRIBE(advertising_charged, cost)
-RESALEHUB_DESCRIBE(claimed, payout, amount)
+RESALEHUB_DESCRIBE(claimed, payout, amount, number)
 RESALEHUB_DESCRIBE(destination_set, id, destination)
 RESALEHUB_DESCRIBE(held, until)
 RESALEHUB_DESCRIBE(scheduled, at)
@@ -284,11 +306,12 @@ RESALEHUB_DESCRIBE(view, balances, next_payout_at, version, waits_for_debt)
 
 RESALEHUB_PROTOCOL(
     balance_id, view,
-    command_list<
-        internal_reply<payout_id, book, reopen>, internal_reply<std::int64_t, charge_advertising>,
-        internal_reply<instant, count_sale>, client_reply<view, write_off>,
-        no_reply<set_destination, pay_out, hold, standing_notice, erase_person, add_leftovers,
-                 charge_postage, confirm_payout, rate_years, tax_hold, use_credit, charge_extra>>,
+    command_list<internal_reply<payout_id, book, reopen>,
+                 internal_reply<std::int64_t, charge_advertising, adopt_payout>,
+                 internal_reply<instant, count_sale>, client_reply<view, write_off>,
+                 no_reply<set_destination, pay_out, hold, standing_notice, erase_person,
+                          add_leftovers, charge_postage, confirm_payout, rate_years, tax_hold,
+                          use_credit, charge_extra, correct_claim>>,
     query_list<client_reply<view, read>, internal_reply<sales_view, read_sales>>)
 
 }  // namespace resalehub::balance

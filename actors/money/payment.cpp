@@ -37,6 +37,13 @@ refund_view make_refund_view(const state& s, const refund& one) {
           .paid_by_hand = one.is_paid_by_hand};
 }
 
+/// Returns the money of lost orders about which nobody has decided yet.
+std::int64_t undecided_amount(const state& s) {
+  if (!has_lost_orders(s, lost_order_choice::undecided) || s.captured == 0) return 0;
+  const auto whole = positions_of(s).front();
+  return whole.kept() - whole.submitted;
+}
+
 std::vector<attention_reason> attention_reasons(const state& s) {
   const auto is_inquiry = [](const auto& one) { return is_open_inquiry(one.reported); };
   std::vector<attention_reason> reasons;
@@ -48,6 +55,7 @@ std::vector<attention_reason> attention_reasons(const state& s) {
     reasons.push_back(attention_reason::refund_failed);
   if (std::ranges::any_of(s.refunds, &refund::waits_for_funds))
     reasons.push_back(attention_reason::refund_waits_for_funds);
+  if (undecided_amount(s) > 0) reasons.push_back(attention_reason::order_lost);
   return reasons;
 }
 
@@ -56,6 +64,7 @@ std::vector<attention_reason> attention_reasons(const state& s) {
 using decision_result = result<decision<event>>;
 
 decision_result handle(const state& s, const start& c, const context& ctx, flow& d) {
+  if (s.lost_orders) d.report_to_checkout();
   if (s.phase != phase::absent) return d.finish();
   d.add_event(started{.id = payment_id{ctx.self},
                       .checkout = checkout_id{ctx.caller},
@@ -182,6 +191,63 @@ decision_result handle(const state& s, const psp::report& c, const context&, flo
   return d.finish();
 }
 
+reconciled sum_up_changes(const state& before, const state& s, const reconcile& c) {
+  reconciled sums{.buyer = s.details.buyer, .without_order = undecided_amount(s)};
+  if (!s.lost_orders && before.captured == 0) sums.captured = c.report.captured;
+  if (s.lost_orders && s.captured == 0 && c.report.is_clearing)
+    sums.without_order = s.details.amount.amount;
+  // A webhook may have brought a refund before this command.
+  for (const auto& one : s.refunds) {
+    const auto earlier = find_refund(before, one.id);
+    const bool is_adopted = !one.provider_reference.empty() && one.created_at >= c.restored_at;
+    if ((is_adopted || (earlier && before.refunds[*earlier].phase != one.phase)) &&
+        (one.phase == refund_phase::succeeded || one.phase == refund_phase::submitted))
+      sums.refunded += one.amount;
+  }
+  for (const auto& one : s.chargebacks)
+    if (std::ranges::count(before.chargebacks, one) == 0) sums.contested += one.reported.amount;
+  return sums;
+}
+
+decision_result handle(const state& s, const reconcile& c, const context& ctx, flow& d) {
+  const bool is_unpaid = c.report.status == psp::payment_status::failed ||
+                         c.report.status == psp::payment_status::cancelled;
+  const bool is_other = !s.reference.empty() && c.report.reference != s.reference;
+  if (is_unpaid && (is_other || s.id.is_none()))
+    return decision<event>{.reply = {.content = reply_value{reconciled{}}}};
+  if (is_other) return problem{code::already_exists, "The buyer was charged a second time."};
+  if (s.id.is_none())
+    d.add_event(adopted{{.id = payment_id{ctx.self},
+                         .checkout = c.listed.checkout_id,
+                         .details = {.buyer = c.listed.buyer,
+                                     .amount = c.listed.amount,
+                                     .method = {},
+                                     .shares = {}},
+                         .at = c.listed.created_at}});
+  d.take_report(c.report, {.kind = step_kind::look_up});
+  auto made = d.finish();
+  made.reply.content = reply_value{sum_up_changes(s, d.current_state(), c)};
+  return made;
+}
+
+/// Money that was kept can still be refunded.
+decision_result decide_lost_orders(const state& s, lost_order_choice choice, flow& d) {
+  if (!s.lost_orders)
+    return problem{code::invalid_transition, "no restore has lost the orders of this payment"};
+  if (has_lost_orders(s, choice)) return decision<event>{};
+  if (has_lost_orders(s, lost_order_choice::refund))
+    return problem{code::invalid_transition, "this payment is refunded already"};
+  d.add_event(lost_orders_decided{choice});
+  d.refund_money_without_order();
+  return d.finish(reply{});
+}
+decision_result handle(const state& s, const refund_lost_orders&, const context&, flow& d) {
+  return decide_lost_orders(s, lost_order_choice::refund, d);
+}
+decision_result handle(const state& s, const keep_lost_orders&, const context&, flow& d) {
+  return decide_lost_orders(s, lost_order_choice::keep, d);
+}
+
 decision_result handle(const state&, const psp::refresh&, const context&, flow& d) {
   d.send_step({.kind = step_kind::look_up});
   return d.finish(reply{});
@@ -199,6 +265,7 @@ decision_result handle(const state&, const receive_answer& c, const context&, fl
 
 bool may_send(const state& s, const command& c, const entity_id& caller) {
   using std::holds_alternative;
+  if (holds_alternative<reconcile>(c)) return true;
   if (extra_id::has_same_kind(caller)) {
     const auto* first = s.id.is_none() ? std::get_if<start>(&c) : nullptr;
     const auto& owner = (first != nullptr ? first->details : s.details).extra;
@@ -225,7 +292,9 @@ RESALEHUB_SENDERS(
     sent<cancel>{sent_by::person | sent_by::entity<checkout_id, extra_id>},
     sent<request_refund>{sent_by::entity<order_id, extra_id>},
     sent<note_claim>{sent_by::entity<order_id>},
-    sent<retry_refund, mark_refund_paid, assign_chargeback>{sent_by::operator_},
+    sent<retry_refund, mark_refund_paid, assign_chargeback, refund_lost_orders, keep_lost_orders>{
+        sent_by::operator_},
+    sent<reconcile>{sent_by::entity<reconciliation_id>},
     sent<dismiss_warning>{sent_by::staff_or_operator | sent_by::self},
     sent<answer_chargeback>{sent_by::staff},
     sent<psp::report>{sent_by::gateway | sent_by::entity<provider_event_id, charge_id>},
@@ -269,6 +338,12 @@ void apply_event(state& s, const voided&) {
   s.phase = phase::voided;
   s.decline_code = "cancelled";
 }
+void apply_event(state& s, const adopted& e) {
+  apply_event(s, e.lost);
+  apply_event(s, voided{});
+  s.lost_orders = lost_order_choice::undecided;
+}
+void apply_event(state& s, const lost_orders_decided& e) { s.lost_orders = e.choice; }
 void apply_event(state& s, const captured_late& e) {
   s.phase = phase::auto_refund;
   s.captured = e.amount;
@@ -366,7 +441,7 @@ std::string push_body_json(const state& s) {
 
 result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (s.id.is_none() || (!ctx.is_from(sent_by::staff_or_operator | sent_by::gateway) &&
-                         ctx.caller != s.details.buyer))
+                         (ctx.caller.is_none() || ctx.caller != s.details.buyer)))
     return entity_not_found();
   const auto* wanted = std::get_if<read_refund>(&q);
   if (wanted == nullptr) return reply_value{view_of(s, ctx.caller)};
@@ -431,7 +506,7 @@ void add_refund_events(const state& s, const event& e, feed_writer& feed) {
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   // Readers of these events expect a checkout. An extra has its own events.
-  if (s.id.is_none() || s.details.extra) return;
+  if (s.id.is_none() || s.details.extra || s.details.buyer.is_none()) return;
   const auto add = [&](event_name<event_data> type, std::optional<std::int64_t> amount = {}) {
     feed.add(type,
              {.buyer_id = s.details.buyer,
@@ -456,10 +531,13 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 // -- kind -----------------------------------------------------------------------------------------
 
-std::vector<user_id> data_owners(const state& s) { return {s.details.buyer}; }
+std::vector<user_id> data_owners(const state& s) {
+  if (s.lost_orders && s.details.buyer.is_none()) return {};
+  return {s.details.buyer};
+}
 /// Before the capture, the checkout counts as open.
 bool has_open_money(const state& s) {
-  return has_open_chargeback(s) || s.is_under_inquiry ||
+  return has_open_chargeback(s) || s.is_under_inquiry || undecided_amount(s) > 0 ||
          std::ranges::any_of(s.refunds, [](const refund& one) {
            return is_waiting(one) || one.phase == refund_phase::submitted;
          });

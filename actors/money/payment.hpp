@@ -126,6 +126,8 @@ struct division {
 RESALEHUB_DESCRIBE(division, reference, concerned, parts)
 
 BOOST_DEFINE_ENUM_CLASS(warning_phase, open, ended)
+/// What a person has decided about a payment whose orders a restore has lost.
+BOOST_DEFINE_ENUM_CLASS(lost_order_choice, undecided, refund, keep)
 
 struct state {
   payment_id id;
@@ -149,12 +151,18 @@ struct state {
   /// An inquiry or the fraud warning is open. It is stored, so that the index rows of a payment
   /// from an older version stay as they are.
   bool is_under_inquiry = false;
+  since_format<9, lost_order_choice> lost_orders = {};
   static constexpr std::string_view packed_only_if_set[] = {"claims", "divisions", "is_clearing",
                                                             "fraud_warning", "is_under_inquiry"};
 };
 RESALEHUB_DESCRIBE(state, id, checkout, details, created_at, phase, reference, action_url,
                    decline_code, captured, refunds, provider_refunds, chargebacks, confirming,
-                   version, claims, divisions, is_clearing, fraud_warning, is_under_inquiry)
+                   version, claims, divisions, is_clearing, fraud_warning, is_under_inquiry,
+                   lost_orders)
+
+inline bool has_lost_orders(const state& s, lost_order_choice choice) {
+  return s.lost_orders && *s.lost_orders == choice;
+}
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -194,6 +202,22 @@ struct answer_chargeback {
   text<1, 200, text_form::printable_ascii> provider_ref;
   static constexpr std::uint32_t since_format = 8;
 };
+/// Sent after a restore. Takes the report, and creates the payment if the restore has lost it.
+struct reconcile {
+  psp::changed_payment listed;
+  psp::report report;
+  instant restored_at;
+  static constexpr std::uint32_t since_format = 9;
+};
+/// Sent by an operator, like the next one, to a payment whose orders are lost.
+struct refund_lost_orders {
+  static constexpr std::uint32_t since_format = 9;
+};
+/// The buyer has got the goods. The money becomes the market's, whose owner pays the sellers.
+struct keep_lost_orders {
+  static constexpr std::uint32_t since_format = 9;
+};
+RESALEHUB_DESCRIBE(reconcile, listed, report, restored_at)
 
 BOOST_DEFINE_ENUM_CLASS(step_kind, authorize, confirm, capture, cancel, look_up, refund,
                         report_to_order)
@@ -281,13 +305,22 @@ struct fraud_warning_changed {
 struct inquiry_changed {
   bool is_open;
 };
-using event =
-    std::variant<started, identified, action_required, confirming_changed, authorized,
-                 capture_requested, captured, failed, voided, captured_late, refund_created,
-                 refund_lowered, refund_moved, provider_refund_noted, chargeback_changed,
-                 claim_noted, divided, clearing_started, refund_pending, refund_paid_by_hand,
-                 fraud_warning_changed, inquiry_changed, chargeback_amended>;
+/// Takes the place of `started` for a payment that a restore has lost. It begins as `voided`.
+struct adopted {
+  started lost;
+};
+struct lost_orders_decided {
+  lost_order_choice choice;
+};
+using event = std::variant<started, identified, action_required, confirming_changed, authorized,
+                           capture_requested, captured, failed, voided, captured_late,
+                           refund_created, refund_lowered, refund_moved, provider_refund_noted,
+                           chargeback_changed, claim_noted, divided, clearing_started,
+                           refund_pending, refund_paid_by_hand, fraud_warning_changed,
+                           inquiry_changed, chargeback_amended, adopted, lost_orders_decided>;
 RESALEHUB_DESCRIBE(started, id, checkout, details, at)
+RESALEHUB_DESCRIBE(adopted, lost)
+RESALEHUB_DESCRIBE(lost_orders_decided, choice)
 RESALEHUB_DESCRIBE(identified, reference)
 RESALEHUB_DESCRIBE(action_required, url)
 RESALEHUB_DESCRIBE(confirming_changed, request)
@@ -339,7 +372,7 @@ struct share_view {
   money amount;
 };
 BOOST_DEFINE_ENUM_CLASS(attention_reason, chargeback, inquiry, fraud_warning, refund_failed,
-                        refund_waits_for_funds)
+                        refund_waits_for_funds, order_lost)
 BOOST_DEFINE_ENUM_CLASS(next_action_type, confirm, redirect)
 struct next_action_view {
   next_action_type type;
@@ -382,6 +415,16 @@ struct contested_orders {
 };
 RESALEHUB_DESCRIBE(contested_orders, reference, orders)
 
+/// What the provider's reports have changed since a restore.
+struct reconciled {
+  user_id buyer;
+  std::int64_t captured = 0;
+  std::int64_t refunded = 0;
+  std::int64_t contested = 0;      ///< by new or changed chargebacks
+  std::int64_t without_order = 0;  ///< also money that is still clearing
+};
+RESALEHUB_DESCRIBE(reconciled, buyer, captured, refunded, contested, without_order)
+
 /// Body of the live message "payment.updated".
 struct payment_updated {
   resalehub::payment_id payment_id;
@@ -409,7 +452,9 @@ RESALEHUB_DESCRIBE(refund_event_data, refund_id, buyer_id, order_id, amount)
 RESALEHUB_PROTOCOL(
     payment_id, view,
     command_list<
-        client_reply<view, cancel, confirm, show, psp::refresh, assign_chargeback, dismiss_warning>,
+        client_reply<view, cancel, confirm, show, psp::refresh, assign_chargeback, dismiss_warning,
+                     refund_lost_orders, keep_lost_orders>,
+        internal_reply<reconciled, reconcile>,
         client_reply<refund_view, retry_refund, mark_refund_paid>,
         internal_reply<contested_orders, answer_chargeback>,
         no_reply<start, capture, request_refund, note_claim, psp::report, step, receive_answer>>,

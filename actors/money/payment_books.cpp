@@ -48,6 +48,8 @@ ledger::payment_totals totals_of(const state& s) {
   totals.loss = totals.refunded + totals.charged_back;
   if (totals.loss > 0)
     for (const auto& one : positions_of(s)) totals.loss -= one.paid - one.kept();
+  if (has_lost_orders(s, lost_order_choice::keep) && s.captured > 0)
+    totals.loss -= positions_of(s).front().kept();
   return totals;
 }
 

@@ -11,6 +11,7 @@
 #include "actors/trade/order/order.hpp"
 #include "base/bug.hpp"
 #include "base/check.hpp"
+#include "base/text.hpp"
 
 namespace resalehub::payment {
 
@@ -24,6 +25,19 @@ std::string key_of(const refund& one) {
   return to_text(one.id) + '/' + std::to_string(one.attempt);
 }
 
+struct refund_key {
+  refund_id id;
+  std::uint32_t attempt;
+};
+/// Reads the result of `key_of`.
+std::optional<refund_key> parse_refund_key(const std::string& key) {
+  const auto slash = key.find('/');
+  const auto id = id_from_text<refund_id>(key.substr(0, slash));
+  const auto attempt = parse_number<std::uint16_t>(key.substr(slash + 1));
+  if (!id || !attempt) return std::nullopt;
+  return refund_key{.id = *id, .attempt = *attempt};
+}
+
 const psp::refund_report* find_in_report(const psp::report& report, const refund& one) {
   const bool is_providers = one.attempt == 0 && !one.provider_reference.empty();
   const auto key = key_of(one);
@@ -33,12 +47,13 @@ const psp::refund_report* find_in_report(const psp::report& report, const refund
   return nullptr;
 }
 
-psp::authorize make_authorization(const state& s) {
+psp::authorize make_authorization(const state& s, const context& ctx) {
   psp::authorize request{.amount = s.details.amount,
                          .method = s.details.method,
                          .checkout_id = s.checkout,
                          .refuses_debit = s.details.refuses_debit,
                          .extra = s.details.extra};
+  if (has_format<9>(ctx.format)) request.buyer = s.details.buyer;
   if (request.extra) return request;
   auto& numbers = request.orders.emplace();
   for (const auto& one : s.details.shares)
@@ -136,7 +151,7 @@ std::optional<psp::request> flow::request_for(const step& which) const {
   switch (which.kind) {
     case step_kind::authorize:
       if (s.phase != phase::processing) break;
-      return make_authorization(s);
+      return make_authorization(s, ctx_);
     case step_kind::confirm:
       if (!s.confirming) break;
       return psp::confirm{s.reference};
@@ -152,9 +167,11 @@ std::optional<psp::request> flow::request_for(const step& which) const {
     case step_kind::refund: {
       const auto& one = s.refunds.at(which.number);
       if (one.phase != refund_phase::submitted) break;
-      return psp::refund{.reference = s.reference,
+      psp::refund wanted{.reference = s.reference,
                          .key = key_of(one),
                          .amount = {one.amount, s.details.amount.currency}};
+      if (one.order && has_format<9>(ctx_.format)) wanted.order = *one.order;
+      return wanted;
     }
     case step_kind::report_to_order: break;
   }
@@ -204,6 +221,11 @@ void flow::take_report(psp::report report, const step& cause) {
   take_status(report, cause);
   if (current_.captured > 0) {
     take_refund_outcomes(report);
+    if (!has_bug(bug::lost_refund_ignored)) {
+      for (const auto& one : report.refunds) follow_later_attempt(one);
+      for (const auto& one : report.refunds) take_lost_refund(one);
+      take_refund_outcomes(report);
+    }
     for (const auto& one : report.refunds)
       if (one.key.empty()) take_provider_refund(one);
     for (const auto& one : report.chargebacks) take_chargeback(one);
@@ -244,7 +266,8 @@ void flow::take_capture(std::int64_t amount, const step& cause) {
   else try_transition(failed{"wrong_amount"});
   if (has_bug(bug::late_success_ignored) || !try_transition(captured_late{amount})) return;
   if (has_bug(bug::immediate_capture_kept) && cause.kind == step_kind::cancel) return;
-  refund_late_payment({current_.id.slot, current_.id.unique}, amount);
+  if (current_.lost_orders) refund_money_without_order();
+  else refund_late_payment({current_.id.slot, current_.id.unique}, amount);
 }
 
 /// No request can wait for days, so the checkout and a waiting buyer get their answers now.
@@ -293,6 +316,45 @@ void flow::take_refund_outcomes(const psp::report& report) {
     if (has_failed) move_refund(n, is_contested ? refund_phase::requested : refund_phase::failed);
     else move_refund(n, refund_phase::succeeded);
   }
+}
+
+/// Only after a restore can the provider have a later attempt of a refund than the payment.
+void flow::follow_later_attempt(const psp::refund_report& reported) {
+  const auto key = parse_refund_key(reported.key);
+  if (!key || reported.status == psp::refund_status::failed) return;
+  for (std::uint32_t n = 0; n < current_.refunds.size(); ++n) {
+    const auto& one = current_.refunds[n];
+    if (one.id != key->id || (!is_waiting(one) && one.phase != refund_phase::submitted)) continue;
+    while (one.attempt < key->attempt)
+      move_refund(n, one.phase == refund_phase::requested ? refund_phase::submitted
+                                                          : refund_phase::requested);
+    if (one.phase == refund_phase::submitted && one.attempt == key->attempt && reported.amount > 0)
+      lower_refund(n, reported.amount);
+  }
+}
+
+/// Books a refund that this market has made after its backup. No order remembers it, so it counts
+/// like one from the provider. It keeps its id, in case the order's request is still on its way.
+void flow::take_lost_refund(const psp::refund_report& reported) {
+  const auto key = parse_refund_key(reported.key);
+  if (!key || reported.status == psp::refund_status::failed ||
+      current_.provider_refunds.contains(reported.reference))
+    return;
+  const auto known = std::ranges::find(current_.refunds, key->id, &refund::id);
+  if (known != current_.refunds.end() && known->attempt >= key->attempt) return;
+  const auto& shares = current_.details.shares;
+  const auto number = shares.size() == 1 ? 0 : share_number(current_, reported.order);
+  if (known != current_.refunds.end() || number == shares.size())
+    return take_provider_refund(reported);
+  replace_waiting_refunds({{.order = shares[number].order, .amount = reported.amount}});
+  add_event(refund_created{{.id = key->id,
+                            .order = shares[number].order,
+                            .amount = reported.amount,
+                            .reason = "provider",
+                            .created_at = ctx_.now,
+                            .phase = refund_phase::submitted,
+                            .attempt = key->attempt,
+                            .provider_reference = reported.reference}});
 }
 
 void flow::take_provider_refund(const psp::refund_report& reported) {
@@ -354,7 +416,13 @@ void flow::store_chargeback(const psp::chargeback_report& reported, std::optiona
   else if (next != *known) add_event(chargeback_amended{next});
   // After a late win, an order asks again for the refund that the chargeback had replaced. A late
   // payment has no order to do that.
-  if (current_.phase != phase::auto_refund) return;
+  refund_money_without_order();
+}
+
+void flow::refund_money_without_order() {
+  if (current_.phase != phase::auto_refund ||
+      current_.lost_orders.value_or(lost_order_choice::refund) != lost_order_choice::refund)
+    return;
   const auto position = positions_of(current_).front();
   if (const auto owed = position.kept() - position.submitted - position.waiting; owed > 0)
     refund_late_payment(ctx_.make_id<refund_id>(current_.id.slot, current_.refunds.size()), owed);
@@ -411,6 +479,11 @@ void flow::submit_refunds() {
     lower_refund(n, left_of_share);
     left_of_share -= one.amount;
     if (one.phase != refund_phase::requested || must_wait) continue;
+    // The provider may have this refund under another id. The timer waits for the reconciliation.
+    if (ctx_.operations && ctx_.operations->awaits_reconciliation()) {
+      repeat_later({.kind = step_kind::look_up});
+      continue;
+    }
     move_refund(n, refund_phase::submitted);
     send_step({.kind = step_kind::refund, .number = n});
   }
@@ -431,7 +504,7 @@ decision<event> flow::finish(reply response) {
   report_to_extra();
   if (current_.phase == phase::processing || current_.phase == phase::capture_pending)
     return std::move(decision_);
-  if (current_.phase != before_.phase) report_to_checkout();
+  if (current_.phase != before_.phase && !current_.lost_orders) report_to_checkout();
   if (current_.phase != before_.phase && current_.phase == phase::failed) count_decline();
   if (current_.captured > 0 || has_ended_unpaid(current_)) reply_to_confirm();
   if (before_.phase != phase::absent && status_of(current_) != status_of(before_))

@@ -13,6 +13,7 @@ namespace resalehub::payment {
 inline constexpr auto table = make_state_machine<phase>({
     {phase::absent, action<start>, role::saga, phase::processing},
     {phase::absent, action<cancel>, role::saga, phase::voided},  // it has overtaken `start`
+    {phase::absent, action<adopted>, role::system, phase::voided},
     {phase::processing, action<action_required>, role::system, phase::requires_action},
     {phase::processing, action<authorized>, role::system, phase::authorized},
     {phase::processing, action<failed>, role::system, phase::failed},
@@ -65,6 +66,9 @@ class flow {
   /// Stores a new or changed chargeback. Divides its money again if that or its order has changed.
   void store_chargeback(const psp::chargeback_report& reported, std::optional<order_id> order);
   void end_fraud_warning();
+  /// Refunds what is left of a late payment, or of lost orders if a person has decided so.
+  void refund_money_without_order();
+  void report_to_checkout();
   decision<event> finish(reply response = empty_reply());
 
  private:
@@ -78,6 +82,8 @@ class flow {
   void take_clearing();
   void refund_late_payment(const refund_id& id, std::int64_t amount);
   void take_refund_outcomes(const psp::report& report);
+  void follow_later_attempt(const psp::refund_report& reported);
+  void take_lost_refund(const psp::refund_report& reported);
   void take_provider_refund(const psp::refund_report& reported);
   void take_chargeback(const psp::chargeback_report& reported);
   void take_fraud_warning();
@@ -89,7 +95,6 @@ class flow {
   void update_inquiry();
   void count_decline();
   void report_to_orders();
-  void report_to_checkout();
   void report_to_extra();
   void reply_to_confirm();
 

@@ -34,6 +34,7 @@ void record_failure(state& s, phase to, const std::string& failure_code) {
   s.failure = failure_code;
   s.payout_ref.clear();
   s.arrival_date.reset();
+  s.sent.reset();
   ++s.failures;
 }
 
@@ -46,6 +47,7 @@ void apply_event(state& s, const created& e) {
 }
 void apply_event(state& s, const transferred& e) {
   end_wait(s);
+  s.failure.reset();
   s.transfer_ref = e.transfer_ref;
   s.is_transfer_posted = e.is_posted;
   s.arrival = e.arrival;
@@ -73,6 +75,7 @@ void apply_event(state& s, const submitted& e) {
   end_wait(s);
   s.payout_ref = e.payout_ref;
   s.arrival_date = e.arrival_date;
+  s.sent = e.sent;
 }
 void apply_event(state& s, const paid&) {
   s.phase = phase::paid;
@@ -100,6 +103,7 @@ void apply_event(state& s, const transfer_reversed&) {
   s.is_reversal_refused = false;
 }
 void apply_event(state& s, const carried& e) { s.carried_to = e.to; }
+void apply_event(state& s, const amount_corrected& e) { s.details.amount.amount = e.amount; }
 
 }  // namespace
 
@@ -118,6 +122,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::processing, action<kept>, role::system, phase::kept},
     {phase::processing, action<paid>, role::system, phase::paid},
     {phase::processing, action<failed>, role::system, phase::failed},
+    {phase::failed, action<transferred>, role::system, phase::processing},
     {phase::failed, action<retry>, role::staff, phase::processing},
     {phase::failed, action<mark_paid>, role::staff, phase::paid},
     {phase::failed, action<cancel>, role::staff, phase::cancelled},
@@ -143,6 +148,7 @@ money arrived_amount(const state& s) { return s.arrival ? s.arrival->amount : s.
 /// Returns what the second step sends to the bank, which may be 0.
 money amount_to_send(const state& s) {
   auto all = arrived_amount(s);
+  if (s.sent) return {*s.sent, all.currency};
   if (s.leftovers) all.amount += s.leftovers->in(all.currency);
   if (s.arrival && s.arrival->limit) all.amount = s.arrival->limit->payable_part(all.amount);
   return {std::max<std::int64_t>(all.amount, 0), all.currency};
@@ -241,6 +247,37 @@ transferred event_of_transfer(const payout_port::transfer_report& report, const 
   return e;
 }
 
+/// If the bank has got the money nevertheless, the report has a negative arrival. The next payout
+/// then sends that much less than it transfers.
+decision<event> take_reversal(const state& s, const payout_port::transfer_report& report,
+                              const context& ctx) {
+  auto d =
+      advance(s, s.phase == phase::paid ? event{returned{"transfer_reversed"}} : cancelled{}, ctx);
+  if (report.arrival)
+    d.effects.emplace(d.effects.begin(),
+                      send_to(balance::derive_id(s.details.seller_id),
+                              balance::add_leftovers{{s.account_ref, {report.arrival->amount}}}));
+  return d;
+}
+
+/// After a restore, the provider may have made the transfer with another amount, or reversed it.
+/// The difference then goes to the next payout.
+decision<event> take_transfer(state s, const payout_port::transfer_report& report,
+                              const context& ctx) {
+  const auto [claimed, unit] = s.details.amount;
+  const auto moved =
+      has_bug(bug::lost_transfer_ignored) ? claimed : report.amount.value_or(claimed);
+  if (moved == claimed) return advance(s, event_of_transfer(report, ctx), ctx);
+  if (moved == 0) return take_reversal(s, report, ctx);
+  if (!has_format<9>(ctx.format)) return advance(s, failed{"wrong_amount"}, ctx);
+  payout::apply(s, amount_corrected{moved});
+  auto d = advance(s, event_of_transfer(report, ctx), ctx);
+  d.events.insert(d.events.begin(), amount_corrected{moved});
+  d.effects.emplace_back(send_to(balance::derive_id(s.details.seller_id),
+                                 balance::correct_claim{{claimed - moved, unit}}));
+  return d;
+}
+
 /// The pause grows with the time waited, so that a short interval does not flood the provider.
 event postpone_or_fail(const state& s, const context& ctx) {
   const auto since = s.lacks_funds_since.value_or(ctx.now);
@@ -267,14 +304,16 @@ std::optional<event> event_of_refusal(const state& s, const std::string& failure
 /// Returns the event that the outcome of the current call means, if any.
 std::optional<event> event_of(const state& s, const payout_port::outcome& outcome,
                               const context& ctx) {
-  if (const auto* transfer = std::get_if<payout_port::transfer_report>(&outcome))
-    return is_undone(s) ? event{transfer_reversed{}} : event{event_of_transfer(*transfer, ctx)};
+  if (std::holds_alternative<payout_port::transfer_report>(outcome)) return transfer_reversed{};
   if (const auto* refusal = std::get_if<payout_port::refused>(&outcome))
     return event_of_refusal(s, refusal->failure_code, ctx);
   const auto* bank = std::get_if<payout_port::payout_report>(&outcome);
   if (bank == nullptr) return std::nullopt;
   // The status in the answer to a repeated call may be old, so a read follows this event.
-  if (s.payout_ref.empty()) return submitted{bank->payout_ref, bank->arrival_date};
+  if (s.payout_ref.empty())
+    return submitted{.payout_ref = bank->payout_ref,
+                     .arrival_date = bank->arrival_date,
+                     .sent = has_format<9>(ctx.format) ? bank->amount : std::nullopt};
   if (bank->status == payout_port::bank_status::paid && s.phase != phase::paid) return paid{};
   if (bank->status != payout_port::bank_status::failed) return std::nullopt;
   if (s.phase == phase::paid) return returned{bank->failure_code};
@@ -321,6 +360,8 @@ result<decision<event>> handle(const state& s, const receive_answer& c, const co
   decision<event> d;
   if (const auto call = current_call(s); !call || call->tag != c.tag) return d;
   const auto outcome = payout_port::outcome_of(c);
+  if (const auto* made = std::get_if<payout_port::transfer_report>(&outcome); made && !is_undone(s))
+    return take_transfer(s, *made, ctx);
   if (const auto e = event_of(s, outcome, ctx)) return advance(s, *e, ctx);
   const auto* refusal = std::get_if<payout_port::refused>(&outcome);
   if (s.phase != phase::paid ||
@@ -334,6 +375,19 @@ result<decision<event>> handle(const state& s, const psp::refresh&, const contex
   decision<event> d;
   // In other states the current call is in the outbox already, or waits for its timer.
   if (!s.payout_ref.empty() || s.is_reversal_refused) d.effects = {*current_call(s)};
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const reconcile& c, const context& ctx) {
+  if (s.phase == phase::absent) return problem{code::overloaded, "the payout is being created"};
+  const auto moved = c.report.amount.value_or(s.details.amount.amount);
+  const bool has_transfer = !s.transfer_ref.empty();
+  decision<event> d;
+  if (!has_transfer && !is_undone(s) && s.phase != phase::paid) d = take_transfer(s, c.report, ctx);
+  else if (has_transfer && moved == 0 && !is_undone(s)) d = take_reversal(s, c.report, ctx);
+  else if (moved != 0 && (!has_transfer || moved != s.details.amount.amount))
+    return problem{code::invalid_transition, "The payout does not agree with its transfer."};
+  d.reply.content = reply_value{!d.events.empty()};
   return d;
 }
 
@@ -373,6 +427,7 @@ event_data event_data_of(const state& s) {
 }  // namespace
 
 RESALEHUB_SENDERS(sent<create>{sent_by::entity<balance_id>},
+                  sent<reconcile>{sent_by::entity<reconciliation_id>},
                   sent<retry, mark_paid, cancel>{sent_by::operator_ | sent_by::entity<approval_id>},
                   sent<psp::refresh>{sent_by::self |
                                      sent_by::entity<provider_event_id, sandbox_bank::bank_id>},

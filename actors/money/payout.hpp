@@ -57,6 +57,7 @@ struct state {
   std::optional<instant> waits_until = {};        ///< the next step does not start before this time
   std::optional<instant> lacks_funds_since = {};  ///< for the current step
   bool is_overdue = false;
+  since_format<9, std::int64_t> sent = {};  ///< see `payout_port::payout_report::amount`
   static constexpr std::string_view packed_only_if_set[] = {
       "leftovers",   "is_transfer_posted", "arrival",
       "waits_until", "lacks_funds_since",  "is_overdue"};
@@ -64,7 +65,7 @@ struct state {
 RESALEHUB_DESCRIBE(state, details, phase, account_ref, transfer_ref, payout_ref, failures,
                    is_reversal_refused, arrival_date, failure, carried_to, version, retry_ms,
                    leftovers, is_transfer_posted, arrival, waits_until, lacks_funds_since,
-                   is_overdue)
+                   is_overdue, sent)
 
 inline bool is_stuck(const state& s) {
   return s.phase == phase::failed || s.is_reversal_refused || s.is_overdue;
@@ -83,6 +84,13 @@ struct resume {};  ///< Sent by a timer.
 struct retry {};
 struct mark_paid {};  ///< The operator has paid the seller by hand at the provider.
 struct cancel {};
+/// Sent after a restore, with the transfer that the provider has. Refused with invalid_transition
+/// if the payout cannot agree with it. The reply is true if the payout has changed.
+struct reconcile {
+  payout_port::transfer_report report;
+  static constexpr std::uint32_t since_format = 9;
+};
+RESALEHUB_DESCRIBE(reconcile, report)
 RESALEHUB_DESCRIBE(create, details, account_ref, retry_ms, leftovers)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -109,6 +117,7 @@ struct kept {};
 struct submitted {
   std::string payout_ref;
   std::optional<instant> arrival_date;
+  since_format<9, std::int64_t> sent = {};
 };
 struct paid {};
 struct failed {
@@ -126,13 +135,17 @@ struct transfer_reversed {};
 struct carried {
   payout_id to;
 };
-using event =
-    std::variant<created, transferred, submitted, paid, failed, retried, cancelled, returned,
-                 reversal_refused, transfer_reversed, carried, postponed, resumed, kept>;
+struct amount_corrected {  ///< The payout's transfer exists already, and has this amount.
+  std::int64_t amount;
+};
+using event = std::variant<created, transferred, submitted, paid, failed, retried, cancelled,
+                           returned, reversal_refused, transfer_reversed, carried, postponed,
+                           resumed, kept, amount_corrected>;
+RESALEHUB_DESCRIBE(amount_corrected, amount)
 RESALEHUB_DESCRIBE(created, details, account_ref, retry_ms, leftovers)
 RESALEHUB_DESCRIBE(transferred, transfer_ref, is_posted, arrival, waits_until)
 RESALEHUB_DESCRIBE(postponed, since, until, is_overdue)
-RESALEHUB_DESCRIBE(submitted, payout_ref, arrival_date)
+RESALEHUB_DESCRIBE(submitted, payout_ref, arrival_date, sent)
 RESALEHUB_DESCRIBE(failed, failure_code)
 RESALEHUB_DESCRIBE(returned, failure_code)
 RESALEHUB_DESCRIBE(reversal_refused, failure_code)
@@ -166,9 +179,10 @@ RESALEHUB_DESCRIBE_GROUP(view, details, currency, status, arrival_date, failure,
                          version, allowed_actions, sent, waits_until)
 RESALEHUB_DESCRIBE(event_data, payout_id, seller_id, status, amount, failure)
 
-RESALEHUB_PROTOCOL(payout_id, view,
-                   command_list<client_reply<view, retry, mark_paid, cancel>,
-                                no_reply<create, psp::refresh, receive_answer, resume>>,
-                   query_list<client_reply<view, read>>)
+RESALEHUB_PROTOCOL(
+    payout_id, view,
+    command_list<client_reply<view, retry, mark_paid, cancel>, internal_reply<bool, reconcile>,
+                 no_reply<create, psp::refresh, receive_answer, resume>>,
+    query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::payout

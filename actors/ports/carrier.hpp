@@ -96,6 +96,7 @@ struct check_parcel {
 struct create_label {
   carrier_port::parcel parcel;
   carrier_port::rate rate;
+  since_format<9, order_id> order = {};  ///< the provider keeps it for `listed_label`
 };
 struct read_label {  ///< The outcome is `label_report`.
   shipment_id id;
@@ -119,11 +120,18 @@ struct find_pickup_points {
   std::string city;
   std::string street = {};
 };
+/// Asks for the labels that were bought since that time, after a restore. The outcome is
+/// `label_page`.
+struct list_labels {
+  instant since;
+  std::string cursor;  ///< of the previous page; empty for the first one
+};
 using request = std::variant<find_rate, create_label, read_label, cancel_label, read_document,
-                             find_pickup_points, check_parcel>;
+                             find_pickup_points, check_parcel, list_labels>;
+RESALEHUB_DESCRIBE(list_labels, since, cursor)
 RESALEHUB_DESCRIBE(find_rate, parcel, currency)
 RESALEHUB_DESCRIBE(check_parcel, parcel, currency)
-RESALEHUB_DESCRIBE(create_label, parcel, rate)
+RESALEHUB_DESCRIBE(create_label, parcel, rate, order)
 RESALEHUB_DESCRIBE(read_label, id, label_ref)
 RESALEHUB_DESCRIBE(cancel_label, id, label_ref)
 RESALEHUB_DESCRIBE(read_document, parcel, label_ref)
@@ -152,6 +160,16 @@ struct label_report {
   std::vector<scan> scans = {};
 };
 inline constexpr std::size_t tracking_number_max = 64;
+
+struct listed_label {
+  shipment_id shipment;
+  std::optional<order_id> order;  ///< empty for a label from before data format 9
+  label_report report;
+};
+struct label_page {
+  std::vector<listed_label> labels = {};  ///< at most 100
+  std::string cursor = {};                ///< empty after the last page
+};
 
 struct document {
   std::string pdf;
@@ -189,9 +207,11 @@ struct refused {
   std::optional<address_fault> fault = {};
 };
 
-using outcome = std::variant<rate, label_report, document, pickup_points, refused>;
+using outcome = std::variant<rate, label_report, document, pickup_points, refused, label_page>;
 RESALEHUB_DESCRIBE(scan, kind, at)
 RESALEHUB_DESCRIBE(label_report, label_ref, status, tracking_number, tracking_url, scans)
+RESALEHUB_DESCRIBE(listed_label, shipment, order, report)
+RESALEHUB_DESCRIBE(label_page, labels, cursor)
 RESALEHUB_DESCRIBE(document, pdf)
 RESALEHUB_DESCRIBE(nearby_point, point, is_locker, distance_m, opening_hours, needs_post_number)
 RESALEHUB_DESCRIBE(pickup_points, points)

@@ -43,7 +43,8 @@ struct create_link {
 struct read_account {  ///< The outcome is `account_report`.
   std::string account_ref;
 };
-/// Moves money from the marketplace to the connected account. The outcome is `transfer_report`.
+/// Moves money from the marketplace to the connected account. The outcome is `transfer_report`:
+/// that of the payout's existing transfer if it has one, whatever its key, amount and state.
 struct create_transfer {
   std::string account_ref;
   payout_id id;
@@ -54,7 +55,8 @@ struct reverse_transfer {
   std::string account_ref;
   std::string transfer_ref;
 };
-/// Sends money from the connected account to its bank. The outcome is `payout_report`.
+/// Sends money from the connected account to its bank. The outcome is `payout_report`: that of an
+/// existing one for this id if it has not failed, whatever its key and amount.
 struct create_payout {
   std::string account_ref;
   payout_id id;
@@ -107,6 +109,16 @@ struct arrival {
 struct transfer_report {
   std::string transfer_ref;
   std::optional<payout_port::arrival> arrival = {};  ///< empty: unchanged, and available at once
+  /// Set if the transfer has not moved the amount that was asked for; 0 if it is reversed.
+  since_format<9, std::int64_t> amount = {};
+};
+/// The answer to `psp::find_transfer`. The report has an amount.
+struct found_transfer {
+  transfer_report report;
+  money original_amount;
+  instant created_at;
+  std::string account_ref;
+  payout_account_id account = {};  ///< none if the provider does not show the account any more
 };
 /// `paid` becomes `failed` if the bank returns the money. `failed` is final, and the money is in
 /// the connected account again.
@@ -116,6 +128,7 @@ struct payout_report {
   bank_status status = bank_status::in_transit;
   std::optional<instant> arrival_date = {};
   std::string failure_code = {};
+  since_format<9, std::int64_t> amount = {};  ///< set if it is not the one that was asked for
 };
 struct refused {
   std::string failure_code;
@@ -132,8 +145,9 @@ RESALEHUB_DESCRIBE(account_report, account_ref, is_enabled, is_rejected, require
                    is_closed, limit)
 RESALEHUB_DESCRIBE(onboarding_link, url, expires_at)
 RESALEHUB_DESCRIBE(arrival, amount, available_at, limit)
-RESALEHUB_DESCRIBE(transfer_report, transfer_ref, arrival)
-RESALEHUB_DESCRIBE(payout_report, payout_ref, status, arrival_date, failure_code)
+RESALEHUB_DESCRIBE(transfer_report, transfer_ref, arrival, amount)
+RESALEHUB_DESCRIBE(found_transfer, report, original_amount, created_at, account_ref, account)
+RESALEHUB_DESCRIBE(payout_report, payout_ref, status, arrival_date, failure_code, amount)
 RESALEHUB_DESCRIBE(refused, failure_code)
 
 /// Makes a call whose tag is the step and whose key is "<id of the entity>/<step>".

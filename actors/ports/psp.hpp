@@ -3,7 +3,7 @@
 /// packed `request` and its own id as the key. It is answered with a packed `report`: all that the
 /// provider knows about the payment now. The books call the same port to read the provider's
 /// statement. Values, any thread. An implementation must:
-/// - carry out a repeated request only once;
+/// - carry out a repeated request only once, however late it is repeated;
 /// - move no money before `capture`, unless the payment method cannot wait. Such a payment is
 ///   reported as `captured` at any time, and is refunded if its checkout no longer wants it;
 /// - answer a request that is impossible by now, such as a late `cancel`, with the report;
@@ -44,6 +44,7 @@ struct authorize {
   /// If set, a method whose money the buyer can recall is declined with `debit_too_large`.
   since_format<8, bool> refuses_debit = {};
   since_format<8, extra_id> extra = {};  ///< takes the place of the checkout and the orders
+  since_format<9, user_id> buyer = {};   ///< the provider keeps it for `changed_payment`
 };
 /// The buyer claims to have finished the second step.
 struct confirm {
@@ -67,6 +68,7 @@ struct refund {
   std::string reference;
   std::string key;  ///< idempotency key of this refund
   money amount;
+  since_format<9, order_id> order = {};  ///< the provider keeps it for `refund_report`
 };
 inline constexpr std::size_t evidence_text_bytes_max = 20'000;
 /// Texts for the buyer's bank. Each may be empty. A list is separated by commas.
@@ -92,18 +94,33 @@ struct read_statement {
   std::string cursor;  ///< of the previous page; empty: from the opening of the account
 };
 struct read_balance {};  ///< The answer is a `provider_balance`.
+/// Asks which payments and payouts have changed since that time. The answer is a `change_page`.
+/// Like the next request, it is sent only after a restore, and never to the sandbox, which is
+/// restored too.
+struct list_changes {
+  instant since;
+  std::string cursor;  ///< of the previous page; empty for the first one
+};
+/// The answer is a `payout_port::found_transfer`. Fails with not_found if the payout has no
+/// transfer.
+struct find_transfer {
+  payout_id payout;
+};
 using request = std::variant<authorize, confirm, capture, cancel, look_up, refund, read_statement,
-                             read_balance, submit_evidence>;
-RESALEHUB_DESCRIBE_GROUP(authorize, amount, method, checkout_id, orders, refuses_debit, extra)
+                             read_balance, submit_evidence, list_changes, find_transfer>;
+RESALEHUB_DESCRIBE_GROUP(authorize, amount, method, checkout_id, orders, refuses_debit, extra,
+                         buyer)
 RESALEHUB_DESCRIBE(confirm, reference)
 RESALEHUB_DESCRIBE(capture, reference)
 RESALEHUB_DESCRIBE(cancel, reference)
 RESALEHUB_DESCRIBE(look_up, reference)
-RESALEHUB_DESCRIBE(refund, reference, key, amount)
+RESALEHUB_DESCRIBE(refund, reference, key, amount, order)
 RESALEHUB_DESCRIBE(evidence, recipient, address, carriers, tracking_numbers, shipping_dates, items,
                    course)
 RESALEHUB_DESCRIBE(submit_evidence, reference, chargeback, evidence)
 RESALEHUB_DESCRIBE(read_statement, cursor)
+RESALEHUB_DESCRIBE(list_changes, since, cursor)
+RESALEHUB_DESCRIBE(find_transfer, payout)
 
 // -- reports: amounts are minor units of the payment's currency -----------------------------------
 
@@ -141,6 +158,7 @@ struct refund_report {
   refund_status status;
   bool waits_for_funds = false;  ///< it is pending because the available balance is too low
   bool is_withheld = false;      ///< it is pending, and has left the balance already
+  since_format<9, order_id> order = {};
   static constexpr std::string_view packed_only_if_set[] = {"waits_for_funds", "is_withheld"};
 };
 struct chargeback_report {
@@ -184,7 +202,8 @@ struct report {
   bool has_fraud_warning = false;  ///< the buyer's bank suspects that the card was stolen
   static constexpr std::string_view packed_only_if_set[] = {"is_clearing", "has_fraud_warning"};
 };
-RESALEHUB_DESCRIBE(refund_report, reference, key, amount, status, waits_for_funds, is_withheld)
+RESALEHUB_DESCRIBE(refund_report, reference, key, amount, status, waits_for_funds, is_withheld,
+                   order)
 RESALEHUB_DESCRIBE(chargeback_report, reference, amount, status, withheld, respond_by)
 RESALEHUB_DESCRIBE(report, payment_id, reference, status, captured, decline_code, action_url,
                    refunds, chargebacks, is_clearing, has_fraud_warning)
@@ -228,6 +247,27 @@ RESALEHUB_DESCRIBE(statement_line, reference, kind, source, amount, fee, at)
 RESALEHUB_DESCRIBE(statement_page, lines, cursor, has_more)
 RESALEHUB_DESCRIBE(currency_funds, currency, available, pending)
 RESALEHUB_DESCRIBE(provider_balance, funds)
+
+// -- the changes since a backup -------------------------------------------------------------------
+
+/// Has what a market needs to adopt a payment that it does not know.
+struct changed_payment {
+  payment_id id;
+  std::string reference;
+  money amount;
+  instant created_at;
+  user_id buyer = {};  ///< none for a payment from before data format 9
+  resalehub::checkout_id checkout_id = {};
+};
+/// A payment or payout may be listed several times, and also if it has not changed.
+struct change_page {
+  std::vector<changed_payment> payments = {};  ///< at most `statement_lines_max`, like `payouts`
+  std::vector<payout_id> payouts = {};
+  std::string cursor = {};   ///< empty after the last page
+  std::string refusal = {};  ///< why the provider does not show some of the changes
+};
+RESALEHUB_DESCRIBE(changed_payment, id, reference, amount, created_at, buyer, checkout_id)
+RESALEHUB_DESCRIBE(change_page, payments, payouts, cursor, refusal)
 
 // -- webhooks -------------------------------------------------------------------------------------
 

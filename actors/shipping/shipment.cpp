@@ -183,8 +183,9 @@ void call_carrier(shipment_draft& d, const std::string& step, const carrier_port
   d.add_effect(carrier_port::make_call(d.s.id, step, wanted));
 }
 void order_label(shipment_draft& d, const std::string& step) {
-  call_carrier(d, step,
-               carrier_port::create_label{.parcel = parcel_of(d.s), .rate = d.s.rate.value()});
+  carrier_port::create_label wanted{.parcel = parcel_of(d.s), .rate = d.s.rate.value()};
+  if (has_format<9>(d.ctx.format)) wanted.order = d.s.details.order;
+  call_carrier(d, step, wanted);
 }
 void read_scans(shipment_draft& d) {
   call_carrier(d, "read", carrier_port::read_label{d.s.id, d.s.label.value().ref});
@@ -329,6 +330,12 @@ void handle(shipment_draft& d, const psp::refresh&) {
   if (d.s.label) read_scans(d);
 }
 
+void handle(shipment_draft& d, const recognise_label&) { handle(d, psp::refresh{}); }
+
+bool may_own_label(const state& s, const std::string& ref) {
+  return s.label ? s.label->ref == ref : awaits_label(s);
+}
+
 void handle(shipment_draft& d, const receive_answer& c) {
   const auto outcome = carrier_port::outcome_of(c);
   const bool is_cancellation = c.tag.starts_with(cancel_step);
@@ -378,6 +385,7 @@ void add_effects_of_change(const state& before, shipment_draft& d) {
 }  // namespace
 
 RESALEHUB_SENDERS(sent<buy, void_label, note_receipt>{sent_by::entity<order_id>},
+                  sent<recognise_label>{sent_by::entity<reconciliation_id>},
                   sent<dismiss>{sent_by::operator_},
                   sent<psp::refresh>{
                       sent_by::entity<provider_event_id, sandbox_carrier::parcel_id>},
@@ -385,6 +393,9 @@ RESALEHUB_SENDERS(sent<buy, void_label, note_receipt>{sent_by::entity<order_id>}
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (s.phase == phase::absent && !is_one_of<buy, void_label>(c)) return entity_not_found();
+  if (const auto* found = std::get_if<recognise_label>(&c);
+      found && !may_own_label(s, found->label_ref))
+    return entity_not_found();
   shipment_draft d{.s = s, .ctx = ctx};
   d.made.reply = empty_reply();
   visit_one([&](const auto& one) { handle(d, one); }, c);

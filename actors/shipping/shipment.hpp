@@ -110,7 +110,14 @@ struct dismiss {};     ///< Sent by an operator who has dealt with the trouble.
 struct note_receipt {
   static constexpr std::uint32_t since_format = 8;
 };
+/// Sent after a restore. Refused with not_found unless the shipment has this label or is buying
+/// one.
+struct recognise_label {
+  std::string label_ref;
+  static constexpr std::uint32_t since_format = 9;
+};
 RESALEHUB_DESCRIBE(buy, details, attempt)
+RESALEHUB_DESCRIBE(recognise_label, label_ref)
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -210,7 +217,8 @@ RESALEHUB_DESCRIBE(event_data, shipment_id, order_id, buyer_id, seller_id, title
 RESALEHUB_PROTOCOL(
     shipment_id, view,
     command_list<client_reply<view, dismiss>,
-                 no_reply<buy, void_label, poll, psp::refresh, receive_answer, note_receipt>>,
+                 no_reply<buy, void_label, poll, psp::refresh, receive_answer, note_receipt,
+                          recognise_label>>,
     query_list<client_reply<view, read>, internal_reply<carrier_port::read_document, read_label>>)
 
 }  // namespace resalehub::shipment

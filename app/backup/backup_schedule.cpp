@@ -64,7 +64,7 @@ bool backup_schedule::pause(milliseconds time) {
 
 void backup_schedule::run(node& running, const std::string& admin_address) {
   const auto interval = options_->backup_interval_ms->count();
-  const auto is_unconfirmed = [&] { return running.admin().local_view()->is_money_paused(); };
+  const auto is_unconfirmed = [&] { return running.admin().local_view()->is_unconfirmed(); };
   // A restart, as at the end of the trial, may have interrupted the backup that the owner awaits.
   bool is_due_now = is_set_in_browser(options_->backup_location);
   for (bool was_unconfirmed = is_unconfirmed(); !is_stopped_;) {

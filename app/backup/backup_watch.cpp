@@ -101,7 +101,7 @@ void backup_watch::follow_rehearsals(node& running) {
     rehearsal_ = 0;
     finish_rehearsal("The rehearsal " + exit_description(status) + ".", now);
   }
-  if (!running.leads(0) || running.admin().local_view()->is_money_paused()) return show({});
+  if (!running.leads(0) || running.admin().local_view()->is_unconfirmed()) return show({});
   if (auto stored = read_rehearsal(*store_); stored && (!last_ || stored->at > last_->at))
     last_ = std::move(stored);
   show(last_);

@@ -15,8 +15,14 @@ class pausing_port final : public external_port {
 
   void perform(const std::string& key, const std::string& request, steady_instant deadline,
                callback done) override {
-    if (is_paused(request)) done(problem{code::provider_error, "the restore is not confirmed yet"});
+    if (is_paused(request)) done(paused_problem());
     else driver_->perform(key, request, deadline, std::move(done));
+  }
+
+  void repeat(const std::string& key, const std::string& request, steady_instant deadline,
+              callback done) override {
+    if (is_paused(request)) done(paused_problem());
+    else driver_->repeat(key, request, deadline, std::move(done));
   }
 
   std::optional<request_envelope> as_entity_request(const std::string& key,
@@ -25,6 +31,8 @@ class pausing_port final : public external_port {
   }
 
  private:
+  static problem paused_problem() { return {code::provider_error, "money waits after a restore"}; }
+
   bool is_paused(const std::string& bytes) const {
     Request request;
     return cluster_.local_view()->is_money_paused() && unpack(bytes, request) &&

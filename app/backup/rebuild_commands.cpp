@@ -94,6 +94,7 @@ result<cluster_seed> make_seed_without_trial(stopped_market& market, const payme
   auto restore = source.restore;
   // No refund or payout is left to compare, but a copy stays a copy.
   if (restore && !restore->is_isolated) restore->is_confirmed = true;
+  if (restore) restore->is_reconciling.reset();
   const auto map = source.map.version > 0 ? source.map : partition_map::initial(source.partitions);
   const market_parts parts{source.chat_slots};
   const auto import_rows = [&market, &ports, map, parts](state_store& state) {

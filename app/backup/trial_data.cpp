@@ -31,42 +31,28 @@ bool is_trade_kind(kind_prefix prefix) {
       "offer",          "order",     "payment",        "payout",         "payout_account",
       "provider_event", "review",    "sandbox_bank",   "sandbox_charge", "sandbox_carrier",
       "shipment",       "books",     "billing",        "invoice_series", "tax_record",
-      "extra",          "allowance", "bidder"};
+      "extra",          "allowance", "bidder",         "reconciliation"};
   const auto* kind = find_entity_kind(prefix);
   return kind != nullptr && names.contains(kind->name);
 }
 
 bool is_index_of_trade(std::string_view name) {
   // The names of the indexes, up to their first slash.
-  static const std::set<std::string_view> names{"ad_bids",
-                                                "approvals",
-                                                "campaigns",
-                                                "captures",
-                                                "coupons",
-                                                "days",
-                                                "disputes",
-                                                "ledger",
-                                                "offers",
-                                                "payable",
-                                                "payments",
-                                                "payout_items",
-                                                "payouts",
-                                                "provider_events",
-                                                "refunds",
-                                                "stuck_payouts",
-                                                "stuck_shipments",
-                                                "debts",
-                                                "declines",
-                                                "provider_accounts",
-                                                "sandbox_parcels",
-                                                "sandbox_statement",
-                                                "statement",
-                                                "charges",
-                                                "invoices",
-                                                "tax_sellers",
-                                                "vat_records",
-                                                "extras",
-                                                "bids"};
+  static const std::set<std::string_view> names{"ad_bids",         "approvals",
+                                                "campaigns",       "captures",
+                                                "coupons",         "days",
+                                                "disputes",        "ledger",
+                                                "offers",          "payable",
+                                                "payments",        "payout_items",
+                                                "payouts",         "provider_events",
+                                                "refunds",         "stuck_payouts",
+                                                "stuck_shipments", "debts",
+                                                "declines",        "provider_accounts",
+                                                "sandbox_parcels", "sandbox_statement",
+                                                "statement",       "charges",
+                                                "invoices",        "tax_sellers",
+                                                "vat_records",     "extras",
+                                                "findings",        "bids"};
   // The totals and lists of what is kept are filled in again, as after an upgrade.
   static const std::set<std::string_view> derived{"figures", "figures_open", "figures_filled",
                                                   "list"};

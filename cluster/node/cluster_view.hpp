@@ -20,7 +20,8 @@ struct local_cluster_view {
   std::optional<restore_record> restore;
   std::map<node_number, std::string> names = {};  ///< of all nodes that were not removed
 
-  bool is_money_paused() const { return restore && !restore->is_confirmed; }
+  bool is_unconfirmed() const { return restore && !restore->is_confirmed; }
+  bool is_money_paused() const { return restore && restore->is_money_paused(); }
 };
 
 }  // namespace resalehub

@@ -240,7 +240,7 @@ result<done> real_node::open() {
                   .peer_format_min = retired_format ? data_format : 0,
                   .market = market_id_of(options_.actors.secret),
                   .generation = options_.actors.market.generation,
-                  .is_unconfirmed = [this] { return actors_->local_view()->is_money_paused(); }}));
+                  .is_unconfirmed = [this] { return actors_->local_view()->is_unconfirmed(); }}));
   links_ = std::move(links);
   if (auto stores = open_stores(); !stores) {
     if (describes_damage(stores.problem().detail)) {

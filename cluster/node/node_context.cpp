@@ -160,6 +160,7 @@ void node_context::publish_view(const roster& known, const std::set<node_number>
 void node_context::publish_operations(const roster& known) {
   const auto record = std::make_shared<operating_record>();
   record->is_copy = is_copy(known.restore);
+  record->is_reconciling = known.restore && known.restore->is_reconciling;
   record->is_in_outage = outages.is_in_outage();
   record->outages = known.outages;
   if (options.has_backups || backups) record->backups = backups.value_or(kept_backups{});

@@ -240,12 +240,28 @@ decision_result on(const state& s, const open_format& c) {
   return decision_with_empty_reply({format_opened{c.format}});
 }
 
-decision_result on(const state& s, const confirm_restore&) {
+decision_result on(const state& s, const confirm_restore& c) {
   if (!s.restore) return problem{code::invalid_transition, "this market was not restored"};
   if (s.restore->is_confirmed) return decision_with_empty_reply({});
   auto confirmed = *s.restore;
   confirmed.is_confirmed = true;
-  return decision_with_empty_reply({restore_recorded{std::move(confirmed)}});
+  if (!c.providers) return decision_with_empty_reply({restore_recorded{confirmed}});
+  confirmed.is_reconciling = true;
+  const reconciliation::start start{.moment = confirmed.moment,
+                                    .restored_at = confirmed.restored_at,
+                                    .providers = *c.providers};
+  return decision<event>{.events = {restore_recorded{confirmed}},
+                         .reply = empty_reply(),
+                         .effects = {send{.to = reconciliation::derive_id(start.restored_at),
+                                          .command = pack_command(start)}}};
+}
+
+decision_result on(const state& s, const reconciliation::release_money& c) {
+  if (!s.restore || !s.restore->is_reconciling || s.restore->restored_at != c.restored_at)
+    return decision_with_empty_reply({});
+  auto released = *s.restore;
+  released.is_reconciling.reset();
+  return decision_with_empty_reply({restore_recorded{released}});
 }
 
 decision_result on(const state& s, const record_outages& c) {
@@ -434,6 +450,8 @@ senders senders_of(const state&, const command& c) {
   if (is_one_of<drain, cancel_drain, remove, remove_dead, open_format, split, merge,
                 confirm_restore, set_resizing>(c))
     return sent_by::runtime | sent_by::operator_;
+  if (is_one_of<reconciliation::release_money>(c))
+    return sent_by::operator_ | sent_by::entity<reconciliation_id>;
   return sent_by::nobody;
 }
 

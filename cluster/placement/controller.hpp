@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "actors/entity/entity_kind.hpp"
+#include "actors/entity/restore_commands.hpp"
 #include "actors/runtime/partition_map.hpp"
 #include "cluster/network/restore_record.hpp"
 #include "cluster/placement/placement.hpp"
@@ -169,9 +170,12 @@ struct merge {
 struct record_map {
   partition_map map;
 };
-/// Sent by an operator who has compared a restored market with its payment provider. The reply is
+/// Sent by an operator when a restored market is to replace the original. The reply is
 /// empty. Refused if the cluster did not start from a restore.
-struct confirm_restore {};
+struct confirm_restore {
+  since_format<9, reconciliation::providers> providers = {};  ///< money waits until they are asked
+};
+RESALEHUB_DESCRIBE(confirm_restore, providers)
 /// Sent by an operator to turn automatic splits and merges on or off. The reply is empty. Turning
 /// them on also ends the hold after the last move.
 struct set_resizing {
@@ -197,9 +201,10 @@ struct record_outages {
   std::vector<outage> outages;
 };
 RESALEHUB_DESCRIBE(record_outages, version, outages)
-using command = std::variant<join, announce, drain, cancel_drain, remove, remove_dead,
-                             record_members, open_format, split, merge, record_map, confirm_restore,
-                             set_resizing, record_resizing, resize, record_outages>;
+using command =
+    std::variant<join, announce, drain, cancel_drain, remove, remove_dead, record_members,
+                 open_format, split, merge, record_map, confirm_restore, set_resizing,
+                 record_resizing, resize, record_outages, reconciliation::release_money>;
 RESALEHUB_DESCRIBE(join, key, name, region, address, http, admin, partitions, replaces, format,
                    profile, restore, market, payments, outages, is_rebuild, follows_browser)
 RESALEHUB_DESCRIBE(announce, number, key, region, address, http, admin, profile)

@@ -53,6 +53,7 @@ resalehub_test(actors
   money/payout_simulation_test.cpp
   money/payout_test.cpp
   money/provider_event_test.cpp
+  money/reconciliation_test.cpp
   ports/sandbox_carrier_test.cpp
   ports/sandbox_outbox_test.cpp
   ports/sandbox_payment_test.cpp

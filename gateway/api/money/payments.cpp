@@ -154,6 +154,16 @@ api_resource payment_routes() {
                .summary = "Lets an administrator of the market end a fraud warning.",
                .caller = access::administrator,
                .problems = {code::invalid_transition}}),
+          api::command<payment::refund_lost_orders>(
+              admin_route({.at = {post, "/admin/payments/{id}/refund-lost-order"},
+                           .summary = "Refunds a charge whose order a restore has lost.",
+                           .problems = {code::invalid_transition},
+                           .moves_money = true})),
+          api::command<payment::keep_lost_orders>(
+              admin_route({.at = {post, "/admin/payments/{id}/keep-lost-order"},
+                           .summary = "Books such a charge as the market's, which pays the seller.",
+                           .problems = {code::invalid_transition},
+                           .moves_money = true})),
           api::command<payment::assign_chargeback, payment::assign_chargeback>(
               admin_route({.at = {post, "/admin/payments/{id}/assign-chargeback"},
                            .summary = "Names the order that a chargeback concerns.",

@@ -1,12 +1,12 @@
-// Routes that take snapshots of all partitions at one moment and read them, and those that
-// show and confirm a restore.
+// Routes that take snapshots of all partitions at one moment and read them.
 // cluster/node/partition_backup.hpp explains why the snapshots are consistent.
 
 #include "gateway/api/operations/backups.hpp"
 
 #include <boost/asio/steady_timer.hpp>
 #include "cluster/node/partition_backup.hpp"
-#include "gateway/api/operations/founded_cluster.hpp"
+#include "cluster/placement/controller.hpp"
+#include "gateway/api/operations/restore.hpp"
 #include "gateway/auth/backup_cipher.hpp"
 #include "gateway/auth/base64url.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -127,34 +127,11 @@ handler_result change_backup_lease(request_context& context, const backup_lease_
   co_return json_response(200, empty_body{});
 }
 
-handler_result read_restore(request_context& context) {
-  CO_TRY(record, co_await read_founded_cluster(context));
-  restore_status status{.moment = {}, .restored_at = {}, .money_paused = false};
-  if (const auto& restore = record.restore)
-    status = {.moment = restore->moment,
-              .restored_at = restore->restored_at,
-              .money_paused = !restore->is_confirmed,
-              .is_copy = is_copy(restore)};
-  co_return json_response(200, status);
-}
-
-handler_result confirm_restore(request_context& context) {
-  // A node of an older format could not decode the command, and no restore leads to that format.
-  if (!context.services().ports.cluster->local_view()->restore)
-    co_return problem{code::invalid_transition, "This market was not restored."};
-  CO_TRY_VOID(co_await read_founded_cluster(context));
-  auto request =
-      context.make_request(controller_id(), request_mode::command,
-                           packed_as<controller::command>(controller::confirm_restore{}));
-  CO_TRY_VOID(co_await context.send(std::move(request)));
-  co_return co_await read_restore(context);
-}
-
 }  // namespace
 
 api_resource backup_routes() {
   using enum http_method;
-  return {
+  api_resource all{
       .name = "Backups",
       .description =
           "For backups, whose data is encrypted with backup.secret, and for the time after a "
@@ -182,19 +159,9 @@ api_resource backup_routes() {
                .responses = {json_response_spec<empty_body>()},
                .problems = {code::gone},
                .is_routine = true}),
-          admin_route({.at = {get, "/admin/restore"},
-                       .summary = "Shows the restore from which this cluster has started.",
-                       .handler = read_restore,
-                       .responses = {json_response_spec<restore_status>()}}),
-          admin_route({.at = {post, "/admin/restore/confirm"},
-                       .summary = "Confirms that a restored market replaces the original.",
-                       .description =
-                           "Compare the market with the payment provider first. It then calls "
-                           "outside services, fires deadlines and takes over the backup location.",
-                       .handler = confirm_restore,
-                       .responses = {json_response_spec<restore_status>()},
-                       .problems = {code::invalid_transition}}),
       }};
+  add_restore_routes(all);
+  return all;
 }
 
 }  // namespace resalehub

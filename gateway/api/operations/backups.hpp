@@ -1,5 +1,5 @@
 #pragma once
-/// The bodies that backups and `resalehub ctl restore` exchange with the admin listener.
+/// The bodies that backups exchange with the admin listener.
 
 #include "actors/entity/operating_record.hpp"
 #include "actors/runtime/partition_map.hpp"
@@ -56,14 +56,6 @@ struct backup_lease_body {
   std::optional<backup_number> backup = {};  ///< the snapshots of this backup are closed
 };
 RESALEHUB_DESCRIBE(backup_lease_body, action, client, backup)
-
-struct restore_status {
-  std::optional<instant> moment;  ///< null if the market was never restored
-  std::optional<instant> restored_at;
-  bool money_paused;
-  std::optional<bool> is_copy = false;  ///< nodes of the previous version do not send it
-};
-RESALEHUB_DESCRIBE(restore_status, moment, restored_at, money_paused, is_copy)
 
 /// A packed `started_backup` or `backup_rows`. It is encrypted, so that the admin token alone gives
 /// no access to keys and password hashes.

@@ -89,9 +89,11 @@ void port_call::take_response(request_budget& budget, bool is_optional,
   const bool is_refusal = status == 400 || status == 404 || status == 409 || status == 422 ||
                           (status == 403 && is_optional);
   if (status / 100 != 2 && !is_refusal) return fail("status " + std::to_string(status));
-  const api_response read{.status = status,
-                          .bytes = response->body,
-                          .body = foreign_json::parse(response->body)};
+  const api_response read{
+      .status = status,
+      .bytes = response->body,
+      .body = foreign_json::parse(response->body),
+      .links = response->fields.contains("link") ? response->fields.at("link") : ""};
   // Sendcloud's sentence is not logged, because it may quote an address.
   if (is_refusal)
     log_event(status == 409 ? log_level::info : log_level::warning, "sendcloud_refused",

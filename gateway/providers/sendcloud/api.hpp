@@ -30,6 +30,7 @@ struct api_response {
   int status = 0;
   std::string_view bytes;
   foreign_json body;
+  std::string links = {};  ///< the header Link, which names the next page of a list
 
   bool is_refusal() const { return status >= 400; }
 };
@@ -92,6 +93,7 @@ void perform(const port_call& call, const carrier_port::create_label& c);
 void perform(const port_call& call, const carrier_port::read_label& c);
 void perform(const port_call& call, const carrier_port::cancel_label& c);
 void perform(const port_call& call, const carrier_port::read_document& c);
+void perform(const port_call& call, const carrier_port::list_labels& c);
 
 /// Returns a JSON object with the members `weight` and `dimensions`.
 std::string measures_of(const carrier_port::parcel& parcel);

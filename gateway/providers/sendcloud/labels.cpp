@@ -139,6 +139,7 @@ std::string shipment_for(const carrier_port::create_label& c, const std::string&
       {"parcels", nlohmann::json::array({nlohmann::json::parse(measures_of(c.parcel))})}};
   // The order number is the only reference that webhooks have.
   if (!c.parcel.id.is_none()) out["order_number"] = to_text(c.parcel.id);
+  if (c.order) out["reference"] = to_text(*c.order);
   if (c.parcel.pickup_point) out["to_service_point"] = service_point_of(*c.parcel.pickup_point);
   return out.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
@@ -205,7 +206,34 @@ struct label_announcement {
   }
 };
 
+/// Returns the encoded cursor in `<https://...?cursor=X>; rel="next"`, or an empty text.
+std::string next_cursor_in(const std::string& links) {
+  const auto relation = links.find("rel=\"next\"");
+  if (relation == std::string::npos) return {};
+  const auto name = links.find("cursor=", links.rfind('<', relation));
+  if (name > relation) return {};
+  const auto value = links.find('=', name) + 1;
+  return links.substr(value, links.find_first_of("&>", value) - value);
+}
+
 }  // namespace
+
+void perform(const port_call& call, const carrier_port::list_labels& c) {
+  auto path = "/shipments?page_size=100&announced_after=" + percent_encode(to_rfc3339(c.since));
+  if (!c.cursor.empty()) path += "&cursor=" + c.cursor;
+  call.send({.method = "GET", .url = call.url(path), .is_optional = true},
+            [call](const api_response& list) {
+              if (list.is_refusal() && list.status != 404)
+                return call.finish(carrier_port::refused{refusal_reason::other});
+              carrier_port::label_page page{.cursor = next_cursor_in(list.links)};
+              for (const auto& one : list.body.items("/data"))
+                if (const auto shipment = id_from_text<shipment_id>(one.text("/order_number")))
+                  page.labels.push_back({.shipment = *shipment,
+                                         .order = id_from_text<order_id>(one.text("/reference")),
+                                         .report = report_of(one, call.now())});
+              call.finish(page);
+            });
+}
 
 void perform(const port_call& call, const carrier_port::create_label& c) {
   label_announcement{.call = call, .wanted = c}.start();

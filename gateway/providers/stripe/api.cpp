@@ -6,6 +6,7 @@
 
 #include "base/log.hpp"
 #include "base/text.hpp"
+#include "gateway/auth/digest.hpp"
 #include "gateway/routing/parameters.hpp"
 
 namespace resalehub::stripe {
@@ -171,6 +172,10 @@ result<api_object> connection::read_response(const std::string& call, const api_
 
 // -- one call -------------------------------------------------------------------------------------
 
+std::string port_call::market_mark() const {
+  return to_hex(mac_of(bank_key(), "market")).substr(0, 16);
+}
+
 form port_call::marked(form parameters) const {
   if (settings().is_trial) parameters["metadata[resalehub_trial]"] = "true";
   return parameters;
@@ -218,13 +223,17 @@ void port_call::list(api_request request, on_list next, on_object on_refusal,
   });
 }
 
-void port_call::create_once(api_request request, form filter, on_object next) const {
+void port_call::create_once(api_request request, form filter, on_object next,
+                            std::function<bool(const api_object&)> is_equivalent) const {
   request.parameters["metadata[resalehub_key]"] = request.idempotency_key;
   list(
       {.path = request.path,
        .parameters = std::move(filter),
        .connected_account = request.connected_account},
-      [*this, request, next](const std::vector<api_object>& existing) {
+      [*this, request, next,
+       is_equivalent = std::move(is_equivalent)](const std::vector<api_object>& existing) {
+        for (const auto& one : existing)
+          if (is_equivalent && is_equivalent(one)) return next(one);
         for (const auto& one : existing)
           if (one.key() == request.idempotency_key) return next(one);
         post(request, next);

@@ -126,12 +126,16 @@ class port_call {
   using on_object = std::function<void(const api_object&)>;
   using on_list = std::function<void(const std::vector<api_object>&)>;
 
-  port_call(connection& to, std::string key, external_port::callback done)
-      : connection_(to), state_(std::make_shared<state>(state{std::move(key), std::move(done)})) {}
+  port_call(connection& to, std::string key, external_port::callback done, bool is_repeated = false)
+      : connection_(to),
+        state_(std::make_shared<state>(state{std::move(key), std::move(done), is_repeated})) {}
 
   const std::string& key() const { return state_->key; }
+  bool is_repeated() const { return state_->is_repeated; }
   const account_settings& settings() const { return connection_.settings_; }
   const secret_key& bank_key() const { return connection_.parts_.bank_key; }
+  /// Tells this market from others in the same account. A restore keeps it.
+  std::string market_mark() const;
   /// Returns the parameters, in a trial with its mark.
   form marked(form parameters) const;
 
@@ -150,8 +154,10 @@ class port_call {
             std::vector<api_object> found = {}) const;
   /// Posts the request unless the list at its path, filtered by `filter`, has an object with its
   /// idempotency key. The key alone is not enough: Stripe forgets it after a day, and repeats a
-  /// status 500 for it even if the request has taken effect.
-  void create_once(api_request request, form filter, on_object next) const;
+  /// status 500 for it even if the request has taken effect. An object for which `is_equivalent`
+  /// holds comes first, because a restore turns the keys back.
+  void create_once(api_request request, form filter, on_object next,
+                   std::function<bool(const api_object&)> is_equivalent = {}) const;
   void finish(result<std::string> outcome) const { state_->done(std::move(outcome)); }
   /// Ends the call with a retryable problem.
   void fail(const std::string& reason) const { finish(problem{code::provider_error, reason}); }
@@ -160,6 +166,7 @@ class port_call {
   struct state {
     std::string key;
     external_port::callback done;
+    bool is_repeated;
     bool has_started = false;
   };
 

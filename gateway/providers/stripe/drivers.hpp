@@ -40,6 +40,7 @@ void perform(const port_call& call, const psp::refund& c);
 void perform(const port_call& call, const psp::submit_evidence& c);
 void perform(const port_call& call, const psp::read_statement& c);
 void perform(const port_call& call, const psp::read_balance& c);
+void perform(const port_call& call, const psp::list_changes& c);
 
 // -- accounts.cpp and payouts.cpp -----------------------------------------------------------------
 
@@ -50,6 +51,7 @@ void perform(const port_call& call, const payout_port::create_transfer& c);
 void perform(const port_call& call, const payout_port::reverse_transfer& c);
 void perform(const port_call& call, const payout_port::create_payout& c);
 void perform(const port_call& call, const payout_port::read_payout& c);
+void perform(const port_call& call, const psp::find_transfer& c);
 
 void finish_with_outcome(const port_call& call, const payout_port::outcome& outcome);
 void finish_refused(const port_call& call, const api_object& refusal);

@@ -41,13 +41,16 @@ psp::refund_report report_of_refund(const api_object& refund) {
   const auto name = refund.text("status");
   const auto status =
       name == "canceled" ? failed : enum_from_name<psp::refund_status>(name).value_or(pending);
-  return {
+  psp::refund_report report{
       .reference = refund.text("id"),
       .key = refund.key(),
       .amount = refund.number("amount"),
       .status = status,
       .waits_for_funds = status == pending && refund.text("pending_reason") == "insufficient_funds",
       .is_withheld = status == pending && !refund.text("balance_transaction").empty()};
+  if (const auto order = id_from_text<order_id>(refund.text("metadata/resalehub_order")))
+    report.order = *order;
+  return report;
 }
 
 psp::chargeback_report report_of_dispute(const api_object& dispute) {
@@ -164,6 +167,9 @@ void create_intent(const port_call& call, const psp::authorize& c) {
                  {"confirm", "true"},
                  {"return_url", call.settings().site_url + page}});
   if (c.extra) intent["description"] = "Extra " + to_text(*c.extra);
+  if (c.buyer)
+    intent.insert({{"metadata[resalehub_buyer]", to_text(*c.buyer)},
+                   {"metadata[resalehub_market]", call.market_mark()}});
   if (c.orders) {
     constexpr std::size_t description_bytes_max = 1000;
     intent["description"] = ("Order " + *c.orders).substr(0, description_bytes_max);
@@ -180,6 +186,34 @@ void create_intent(const port_call& call, const psp::authorize& c) {
                             is_decline ? response.error_code() : std::string{psp::provider_refused},
                             response.text("error/payment_intent/id"));
             });
+}
+
+/// Stripe forgets a key after a day, and its search knows a new intent within an hour, so one of
+/// the two finds an earlier attempt. An account without the search gets the newest intents instead.
+void create_intent_unless_found(const port_call& call, const psp::authorize& c) {
+  const auto take_candidates = [call, c](const api_object& listed) {
+    for (const auto& one : listed.items("data"))
+      if (one.text("metadata/resalehub_id") == call.key())
+        return finish_with_current_state(call, one.text("id"));
+    create_intent(call, c);
+  };
+  call.get({.path = "/v1/payment_intents/search",
+            .parameters = {{"query", "metadata['resalehub_id']:'" + call.key() + "'"}},
+            .is_urgent = true},
+           [call, take_candidates](const api_object& found) {
+             if (!found.is_refusal()) return take_candidates(found);
+             call.get({.path = "/v1/payment_intents", .parameters = {{"limit", "100"}}},
+                      take_candidates);
+           });
+}
+
+/// A buyer may have sent a token that another payment has used.
+void take_intent_of_token(const port_call& call, const psp::authorize& c,
+                          const std::string& intent) {
+  call.get({.path = "/v1/payment_intents/" + intent}, [call, c, intent](const api_object& found) {
+    if (found.text("metadata/resalehub_id") == call.key()) finish_with_current_state(call, intent);
+    else create_intent(call, c);
+  });
 }
 
 form evidence_parameters(const psp::evidence& texts) {
@@ -213,16 +247,21 @@ form offered_methods(const account_settings& settings, const currency& unit) {
 }
 
 void perform(const port_call& call, const psp::authorize& c) {
-  const bool may_be_debit = c.method.starts_with("ctoken_") &&
-                            std::ranges::count(call.settings().methods, "sepa_debit") > 0;
-  if (!c.refuses_debit || !may_be_debit) return create_intent(call, c);
+  const auto create = call.is_repeated() ? create_intent_unless_found : create_intent;
+  const bool checks_debit =
+      c.refuses_debit && std::ranges::count(call.settings().methods, "sepa_debit") > 0;
+  if (!c.method.starts_with("ctoken_") || (!checks_debit && !call.is_repeated()))
+    return create(call, c);
   // A restricted key that cannot read the token must not stop cards.
   call.get({.path = "/v1/confirmation_tokens/" + c.method,
             .is_urgent = true,
             .tolerated_statuses = {403}},
-           [call, c](const api_object& token) {
-             if (token.text("payment_method_preview/type") != "sepa_debit") create_intent(call, c);
-             else finish_unpaid(call, psp::payment_status::failed, psp::debit_too_large);
+           [call, c, create, checks_debit](const api_object& token) {
+             if (const auto intent = token.text("payment_intent"); !intent.empty())
+               take_intent_of_token(call, c, intent);
+             else if (checks_debit && token.text("payment_method_preview/type") == "sepa_debit")
+               finish_unpaid(call, psp::payment_status::failed, psp::debit_too_large);
+             else create(call, c);
            });
 }
 
@@ -247,10 +286,10 @@ void perform(const port_call& call, const psp::look_up& c) {
 /// Reports the whole payment, because a dispute or another refund may be the reason for a refusal.
 void perform(const port_call& call, const psp::refund& c) {
   const form::value_type intent{"payment_intent", c.reference};
+  form parameters{intent, {"amount", std::to_string(c.amount.amount)}};
+  if (c.order) parameters["metadata[resalehub_order]"] = to_text(*c.order);
   call.create_once(
-      {.path = "/v1/refunds",
-       .parameters = call.marked({intent, {"amount", std::to_string(c.amount.amount)}}),
-       .idempotency_key = c.key},
+      {.path = "/v1/refunds", .parameters = call.marked(parameters), .idempotency_key = c.key},
       {intent}, [=](const api_object& refund) {
         const psp::refund_report refused{.reference = {},
                                          .key = c.key,

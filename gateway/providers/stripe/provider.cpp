@@ -20,15 +20,23 @@ class api_port final : public external_port {
   /// Ignores the deadline: each request of the call has the time `stripe.timeout_ms`.
   void perform(const std::string& key, const std::string& bytes, steady_instant,
                callback done) override {
+    start(key, bytes, false, std::move(done));
+  }
+  void repeat(const std::string& key, const std::string& bytes, steady_instant,
+              callback done) override {
+    start(key, bytes, true, std::move(done));
+  }
+
+ private:
+  void start(const std::string& key, const std::string& bytes, bool is_repeated, callback done) {
     Request request;
     if (!unpack(bytes, request)) return done(problem{code::internal, "the request cannot be read"});
-    const port_call call{connection_, key, std::move(done)};
+    const port_call call{connection_, key, std::move(done), is_repeated};
     guard_.admit(call, [call, request = std::move(request)] {
       std::visit([&](const auto& one) { stripe::perform(call, one); }, request);
     });
   }
 
- private:
   connection& connection_;
   account_guard& guard_;
 };

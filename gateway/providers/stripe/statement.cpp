@@ -1,5 +1,5 @@
 // The calls of the port "payment" (actors/ports/psp.hpp) for the books: the balance and the balance
-// transactions of the marketplace's own account.
+// transactions of the marketplace's own account, and the changes since a backup.
 
 #include <algorithm>
 #include <sstream>
@@ -49,17 +49,79 @@ std::optional<entity_id> entity_of_source(const api_object& source) {
   const auto intent = source.member("payment_intent");
   if (intent.is_of_trial() || source.is_of_trial()) return std::nullopt;
   if (payment_id::has_same_kind(intent.owner())) return intent.owner();
-  const auto payout = entity_id_from_text(source.text("transfer_group")).value_or(source.owner());
+  // A reversal from the Dashboard has no metadata.
+  const auto group = source.text("transfer_group") + source.text("transfer/transfer_group");
+  const auto payout = entity_id_from_text(group).value_or(source.owner());
   return payout_id::has_same_kind(payout) ? std::optional{payout} : std::nullopt;
 }
 
+// -- the changes since a backup -------------------------------------------------------------------
+
+struct change_list {
+  const char* path;
+  std::string_view expanded;
+  const char* intent;  ///< its path in an item; null if the item is the intent
+};
+/// The balance transactions lack payments and refunds that have moved no money yet.
+constexpr change_list change_lists[] = {
+    {"/v1/balance_transactions", "data.source.payment_intent", "source/payment_intent"},
+    {"/v1/refunds", "data.payment_intent", "payment_intent"},
+    {"/v1/payment_intents", "", nullptr}};
+
+void add_change(psp::change_page& page, const change_list& list, const api_object& item,
+                const std::string& market) {
+  if (const auto source = entity_of_source(item.member("source"));
+      source && payout_id::has_same_kind(*source))
+    page.payouts.emplace_back(*source);
+  const auto intent = list.intent != nullptr ? item.member(list.intent) : item;
+  const auto unit = intent.unit();
+  if (!unit || intent.is_of_trial() || !payment_id::has_same_kind(intent.owner())) return;
+  if (const auto mark = intent.text("metadata/resalehub_market"); !mark.empty() && mark != market)
+    return;
+  page.payments.push_back(
+      {.id = payment_id{intent.owner()},
+       .reference = intent.text("id"),
+       .amount = {intent.number("amount"), *unit},
+       .created_at = intent.time("created"),
+       .buyer = id_from_text<user_id>(intent.text("metadata/resalehub_buyer")).value_or(user_id{}),
+       .checkout_id = id_from_text<checkout_id>(intent.text("metadata/resalehub_checkout"))
+                          .value_or(checkout_id{})});
+}
+
 }  // namespace
+
+/// The cursor is the number of a list, and the id of the last item that was read there.
+void perform(const port_call& call, const psp::list_changes& c) {
+  std::size_t number = 0;
+  std::string last_id;
+  std::istringstream{c.cursor} >> number >> last_id;
+  const auto& list = change_lists[std::min(number, std::size(change_lists) - 1)];
+  api_request read{.path = list.path,
+                   .parameters = {{"limit", std::to_string(psp::statement_lines_max)},
+                                  {"created[gte]", std::to_string(c.since.unix_ms / 1000)}}};
+  if (!list.expanded.empty()) read.parameters["expand[0]"] = list.expanded;
+  if (number == 0) read.parameters["expand[1]"] = "data.source.transfer";
+  if (!last_id.empty()) read.parameters["starting_after"] = last_id;
+  call.get(read, [call, number, list](const api_object& listed) {
+    psp::change_page page;
+    if (listed.is_refusal())
+      page.refusal =
+          std::string{"Stripe refuses to list "} + list.path + ": " + listed.error_code();
+    const auto items = listed.items("data");
+    for (const auto& one : items) add_change(page, list, one, call.market_mark());
+    if (listed.is_true("has_more") && !items.empty())
+      page.cursor = std::to_string(number) + ' ' + items.back().text("id");
+    else if (number + 1 < std::size(change_lists)) page.cursor = std::to_string(number + 1);
+    call.finish(packed(page));
+  });
+}
 
 void perform(const port_call& call, const psp::read_statement& c) {
   auto cursor = statement_cursor::parse(c.cursor);
   form parameters{{"limit", std::to_string(psp::statement_lines_max)},
                   {"created[gte]", std::to_string(cursor.since_s)},
-                  {"expand[0]", "data.source.payment_intent"}};
+                  {"expand[0]", "data.source.payment_intent"},
+                  {"expand[1]", "data.source.transfer"}};
   if (!cursor.last_id.empty()) parameters["starting_after"] = cursor.last_id;
   const api_request read{.path = "/v1/balance_transactions", .parameters = parameters};
   call.get_existing(read, [call, cursor](const api_object& listed) mutable {

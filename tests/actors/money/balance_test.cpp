@@ -28,6 +28,24 @@ entity onboarded() { return entity{self}.after(account, set_destination{{2, "acc
 
 }  // namespace
 
+TEST_CASE("lost payouts are adopted in any order, and their ids are not used again", "[ledger]") {
+  const auto restore = nth<reconciliation_id>(1);
+  const auto numbered = [](std::uint64_t n) {
+    return next_payout_id(self, {.currency = eur, .payouts = n});
+  };
+  const auto lost = [&](std::uint64_t n, std::int64_t amount) {
+    return adopt_payout{numbered(n), {amount, eur}, "acct", noon};
+  };
+  auto restored = onboarded().after(earned, available(900)).after(restore, lost(1, 300));
+  restored.when(restore, lost(1, 300)).then();
+  CHECK(restored.when(restore, lost(0, 700)).reply_as<std::int64_t>() == 100);
+  restored.after(restore, lost(0, 700)).when(restore, lost(0, 700)).then();
+  CHECK(restored.state().currencies.at(0).sums.available == -100);
+  CHECK(restored.when(earned, available(1)).reply_as<payout_id>() == numbered(2));
+  restored.when(restore, adopt_payout{nth<payout_id>(7), {1, eur}, "acct", noon})
+      .refused(code::not_found);
+}
+
 TEST_CASE("one decision claims all available earnings, once", "[ledger]") {
   auto full = onboarded().after(earned, available(500));
   const auto payout = full.when(earned, available(400)).reply_as<payout_id>();

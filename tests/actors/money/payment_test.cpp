@@ -432,6 +432,10 @@ TEST_CASE("a payment takes every transition of its table", "[payment]") {
                 {role::saga, purchase, cancel{}},
                 {role::buyer, bob, cancel{}},
                 {role::buyer, bob, confirm{}},
+                {role::system, nth<reconciliation_id>(1),
+                 reconcile{{self, "pi_1", begin.details.amount, noon, bob, purchase},
+                           is(status::authorized),
+                           noon}},
                 {role::system, nth<provider_event_id>(1), is(status::requires_action)},
                 {role::system, nth<provider_event_id>(1), is(status::authorized)},
                 {role::system, nth<provider_event_id>(1), is(status::captured)},
@@ -446,6 +450,8 @@ TEST_CASE("a payment takes every transition of its table", "[payment]") {
 TEST_CASE("golden bytes of payment events decode", "[payment]") {
   check_golden<event>(
       "payment", {started{self, purchase, begin.details, noon},
+                  adopted{{self, purchase, begin.details, noon}},
+                  lost_orders_decided{lost_order_choice::keep},
                   identified{"pi_1"},
                   action_required{"https://example.org"},
                   confirming_changed{nth_request(1)},

@@ -235,6 +235,7 @@ TEST_CASE("a payout takes every transition of its table", "[ledger]") {
                                   {role::system, self, answer_to("transfer/1", account_closed)},
                                   {role::system, self, answer_to("read/0", arrived)},
                                   {role::system, self, answer_to("read/0", bounced)},
+                                  {role::system, nth<reconciliation_id>(1), reconcile{transfer}},
                                   {role::staff, operator_caller, retry{}},
                                   {role::staff, operator_caller, mark_paid{}},
                                   {role::staff, operator_caller, cancel{}}};
@@ -249,7 +250,30 @@ TEST_CASE("golden bytes of payout events decode", "[ledger]") {
        carried{nth<payout_id>(2)},
        created{nine_euros, "acct", milliseconds{100}, balance::leftovers{"acct", {{80, huf}}}},
        transferred{"tr", true, arriving_as(352'233).arrival, noon}, postponed{noon, noon, true},
-       resumed{}, kept{}});
+       resumed{}, kept{}, amount_corrected{400}, submitted{"po", noon, 380}});
+}
+
+TEST_CASE("a payout takes the amount of a transfer that exists already", "[ledger]") {
+  const auto smaller = answer_to("transfer/0", payout_port::transfer_report{"tr", {}, 400});
+  const auto outcome = pending().when(self, smaller);
+  CHECK(amount_sent_by(outcome).amount == 400);
+  const auto rest = outcome.effects<send>().at(0).command;
+  CHECK(std::get<0>(unpack_trusted<std::variant<balance::correct_claim>>(rest)).excess.amount ==
+        500);
+  CHECK(pending().after(self, smaller).state().details.amount.amount == 400);
+}
+
+TEST_CASE("a payout whose transfer is reversed gives its amount back", "[ledger]") {
+  const payout_port::transfer_report reversed{"tr", {}, 0};
+  const auto restore = nth<reconciliation_id>(1);
+  pending().when(self, answer_to("transfer/0", reversed)).then(cancelled{});
+  on_its_way().when(restore, reconcile{reversed}).then(cancelled{});
+  on_its_way()
+      .after(self, answer_to("read/0", arrived))
+      .when(restore, reconcile{reversed})
+      .then(returned{"transfer_reversed"});
+  on_its_way().when(restore, reconcile{{"tr", {}, 900}}).then();
+  on_its_way().when(restore, reconcile{{"tr", {}, 400}}).refused(code::invalid_transition);
 }
 
 }  // namespace resalehub::payout

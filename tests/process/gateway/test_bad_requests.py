@@ -316,7 +316,7 @@ def test_every_route_refuses_a_missing_required_body(prober):
             prober.expect(one, response, 409, "invalid_transition")
         elif str(one) == "POST /admin/join-tokens":  # works only after `resalehub setup`
             prober.expect(one, response, 409, "invalid_transition")
-        elif str(one) == "POST /admin/restore/confirm":  # works only after a restore
+        elif str(one).startswith("POST /admin/restore/"):  # works only after a restore
             prober.expect(one, response, 409, "invalid_transition")
         else:
             assert response.status < 400 or response.status in (401, 404), response

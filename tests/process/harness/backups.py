@@ -8,10 +8,11 @@ SECRET = "a secret of more than 32 characters"
 class Backups:
     def __init__(self, location):
         self.options = {"backup.secret": SECRET, "backup.location": str(location)}
+        self.environment = {}  # further variables, such as those of a ShiftedClock
 
     def variables(self):
         return {"RESALEHUB_" + name.upper().replace(".", "_"): value
-                for name, value in self.options.items()}
+                for name, value in self.options.items()} | self.environment
 
     def run(self, *words, status=0):
         ended, printed, error = run_program("backup", *words, seconds=120,

@@ -31,7 +31,7 @@ def verify(admin, token=None):
             return False
         report = responses[-1].expect(200)
         assert [one for one in report["violations"]
-                if one["invariant"] not in ("timers_punctual", "events_delivered")] == []
+                if one["invariant"] not in ("timers_punctual", "events_delivered")] == [], report
         return not report["violations"] and not report["in_flight"]
 
     wait_until(is_sound, "the market is sound and at rest", 40, 0.2, lambda: responses[-1])

@@ -18,6 +18,7 @@ import uuid
 
 PUBLIC_KEY, SECRET = "public-example", "secret-example"
 PDF = b"%PDF-1.4\n%\xe2\xe3\xcf\xd3\x00\n"
+PAGE_SIZE_MAX = 2  # so that the driver follows pages
 CARRIERS = {"dhl_de": "DHL", "dpd": "DPD", "sendcloud": "Sendcloud"}
 COUNTRIES = {"DE", "FR", "ES", "AT", "NL"}  # that have a service
 LENGTHS = {"name": 50, "address_line_1": 60, "address_line_2": 60, "house_number": 8, "city": 30,
@@ -279,7 +280,23 @@ class FakeSendcloud(Service):
                 if reference and one.get("external_reference_id") == reference]
 
     def list_shipments(self, request):
-        return 200, {"data": self.find(request.query["external_reference_id"])}
+        query, found = request.query, list(reversed(self.shipments.values()))
+        if "external_reference_id" in query:
+            found = self.find(query["external_reference_id"])
+        if "announced_after" in query:
+            read = datetime.datetime.fromisoformat
+            found = [one for one in found
+                     if read(one["parcels"][0]["announced_at"]) > read(query["announced_after"])]
+        size = min(int(query.get("page_size", 40)), PAGE_SIZE_MAX)
+        start = int(base64.b64decode(query.get("cursor", "")).removeprefix(b"o=") or 0)
+        links = []
+        for relation, offset in ("prev", start - size), ("next", start + size):
+            if 0 <= offset < len(found):
+                cursor = base64.b64encode(b"o=%d" % offset)
+                other = urllib.parse.urlencode(query | {"cursor": cursor})
+                links.append(f'<{self.url}/shipments?{other}>; rel="{relation}"')
+        fields = [f"Link: {', '.join(links)}"] if links else []
+        return 200, {"data": found[start:start + size]}, *fields
 
     def announce(self, request):
         wanted = request.json
@@ -301,6 +318,7 @@ class FakeSendcloud(Service):
         wanted.setdefault("order_number", "")
         made = wanted | {"id": str(uuid.uuid4()), "errors": [], "parcels": [wanted["parcels"][0] | {
             "id": number, "tracking_number": f"JVGL{number}",
+            "announced_at": datetime.datetime.now(datetime.UTC).isoformat(),
             "tracking_url": f"https://tracking.example/{number}"}]}
         if chosen_point := made.get("to_service_point"):
             chosen_point["carrier_service_point_id"] = chosen_point["id"]

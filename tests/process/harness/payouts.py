@@ -6,8 +6,8 @@ from harness.waiting import wait_until
 ACCOUNT = "/v1/me/seller/payout-account"
 
 
-def wait_for(read, expected):
-    wait_until(lambda: read() == expected, expected, show=read)
+def wait_for(read, expected, seconds=10.0):
+    wait_until(lambda: read() == expected, expected, seconds, show=read)
 
 
 def choose_bank(seller, behaviour, status="active"):

@@ -50,7 +50,7 @@ def node(stripe, tmp_path_factory):
 @pytest.fixture(autouse=True)
 def restore_imitation(stripe):
     yield
-    stripe.faults, stripe.loses_webhooks = {}, False
+    stripe.faults, stripe.loses_webhooks, stripe.has_search = {}, False, True
     stripe.account_apis, stripe.accepts_losses = {"v2"}, True
 
 
@@ -352,14 +352,20 @@ def test_each_call_takes_effect_once_after_a_failure(stripe, seller, buyer, faul
     assert stripe.find("transfer")[-1]["reversed"] and stripe.faults == {}
 
 
-def test_money_moves_once_although_stripe_has_forgotten_the_key(stripe, seller, buyer):
+@pytest.mark.parametrize("has_search", [True, False])
+def test_money_moves_once_although_stripe_has_forgotten_the_key(stripe, seller, buyer, has_search):
     def forget_key(carry_out):
         carry_out()
-        stripe.responses.clear()
+        stripe.forget_keys()
         return error(500, None, "api_error")
 
-    stripe.faults = dict.fromkeys(["refunds", "transfers", "payouts"], forget_key)
+    stripe.has_search = has_search
+    stripe.faults = dict.fromkeys(["payment_intents", "refunds", "transfers", "payouts"],
+                                  forget_key)
+    before = len(stripe.find("payment_intent"))
     trade(stripe, seller, buyer)
+    verify(seller.market.admin)  # a webhook may have overtaken the repeated call
+    assert len(stripe.find("payment_intent")) == before + 1 and stripe.faults == {}
 
 
 def test_429_with_retry_after_delays_the_next_request(stripe, seller, buyer):

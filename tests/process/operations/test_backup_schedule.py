@@ -149,7 +149,7 @@ def test_refunds_and_payouts_wait_until_a_restore_is_confirmed(backups, start_no
         Client(restored.admin).post_with_key("/admin/payouts/run").expect(202)
         wait_until(lambda: metric(restored, "resalehub_delivery_retries_total") > 6
                    and payouts(seller), "the calls are repeated")
-        assert seller.api.get(path).expect(200)["status"] != "succeeded"
+        assert seller.api.get(path).expect(200)["status"] == "requested"
         assert payouts(seller)[0]["status"] != "paid"
 
         restored.stop()

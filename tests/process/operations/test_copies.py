@@ -1,6 +1,9 @@
 """A restored market touches nothing until it is confirmed, and then replaces the original."""
 
 import contextlib
+import os
+import pty
+import subprocess
 
 import pytest
 
@@ -8,8 +11,10 @@ from harness import books, pictures
 from harness.backups import Backups
 from harness.client import Client
 from harness.fake_stripe import FakeStripe
+from harness.invoices import INVOICES
 from harness.mail_server import MailServer
-from harness.node import free_port
+from harness.market import change_market
+from harness.node import binary, clean_environment, free_port
 from harness.operating import ctl, links_address, metric, wait_for_log
 from harness.receiver import Receiver
 from harness.seaweed import Seaweed
@@ -114,8 +119,55 @@ def test_a_copy_calls_no_provider_and_no_hook(start_node, tmp_path):
         assert len(stripe.requests) == calls and hook.received == []
 
         ctl(copy, "restore", "--confirm")
-        wait_until(lambda: "payment_intents" in str(stripe.requests[calls:]), "it pays", 40)
+        wait_until(lambda: stripe.find("payment_intent"), "it pays", 40)
         copy.discard()
+
+
+def confirm_at_terminal(node, answer):
+    """Returns the exit status and the standard error."""
+    keyboard, terminal = pty.openpty()
+    try:
+        os.write(keyboard, f"{answer}\n".encode())
+        ended = subprocess.run([binary(), "ctl", "restore", "--confirm", "--admin", node.admin],
+                               stdin=terminal, capture_output=True, text=True, timeout=120,
+                               env=clean_environment())
+    finally:
+        os.close(keyboard)
+        os.close(terminal)
+    return ended.returncode, ended.stderr
+
+
+def test_a_terminal_asks_before_it_replaces_a_running_original(start_node, tmp_path):
+    backups = Backups(tmp_path)
+    options = SMALL | backups.options | {"backup.interval_ms": 0}
+    original = start_node(options)
+    backups.create(original)
+    with backups.restore(options=options) as copy:
+        assert "seems to be running" not in ctl(copy, "restore")
+        backups.create(original)
+        status, question = confirm_at_terminal(copy, "")
+        assert status == 1 and Client(copy.admin).get("/admin/restore").json["is_copy"]
+        assert "seems to be running" in question and "[y/N]" in question
+        assert confirm_at_terminal(copy, "y")[0] == 0
+        assert not Client(copy.admin).get("/admin/restore").json["is_copy"]
+
+
+def test_a_restore_names_the_months_whose_invoice_numbers_it_reuses(start_node, tmp_path):
+    backups = Backups(tmp_path)
+    options = SMALL | backups.options | {"backup.interval_ms": 0}
+    with ShiftedClock("2026-01-30T10:00Z") as clock:
+        original = start_node(options, clock=clock)
+        change_market(original, duties={"invoices": INVOICES})
+        books.verify(original.admin)
+        backups.create(original)
+        original.kill()
+        backups.environment = clock.environment
+        for moment, notices in ("2026-01-31T10:00Z", 0), ("2026-02-02T10:00Z", 1):
+            clock.set(moment)
+            with backups.restore(options=options, clock=clock) as copy:
+                for printed in ctl(copy, "restore"), ctl(copy, "restore", "--confirm"):
+                    assert printed.count("reuses their numbers") == notices, printed
+                    assert printed.count("invoices for 2026-01") == notices
 
 
 def test_confirming_takes_over_the_location_and_stops_the_original(start_node, tmp_path):

@@ -86,6 +86,17 @@ class Connect(Payments):
         self.announce("payout.failed", payout)
         self.announce("account.external_account.updated", account["external_accounts"]["data"][0])
 
+    @locked
+    def reverse_in_dashboard(self, transfer):
+        """If the money was paid out, the account's balance becomes negative. Stripe allows that to
+        a platform with connected reserves."""
+        self.add_reversal(transfer)
+
+    @locked
+    def sent_to_bank(self, account):
+        return [one["amount"] for one in self.find("payout")
+                if self.owners[one["id"]] == account["id"] and one["status"] != "failed"]
+
     # -- accounts ----------------------------------------------------------------------------------
 
     def read_platform(self, _request):
@@ -177,7 +188,8 @@ class Connect(Payments):
             return error(400, "balance_insufficient")
         payment = self.add("charge", "py", owner=account["id"])
         made = self.add("transfer", "tr", request, destination=account["id"], reversed=False,
-                        transfer_group=form["transfer_group"], destination_payment=payment["id"])
+                        amount_reversed=0, transfer_group=form["transfer_group"],
+                        destination_payment=payment["id"])
         self.book("transfer", -made["amount"], made["currency"], made)
         currency = account["default_currency"]
         amount = convert(made["amount"], made["currency"], currency)
@@ -190,18 +202,24 @@ class Connect(Payments):
                                            currency, account=account["id"]))
         return 200, made
 
+    def credit_of(self, transfer):
+        return self.objects[self.objects[transfer["destination_payment"]]["balance_transaction"]]
+
     def reversals(self, transfer, request):
-        account = transfer["destination"]
-        credit = self.objects[self.objects[transfer["destination_payment"]]["balance_transaction"]]
+        account, credit = transfer["destination"], self.credit_of(transfer)
         if transfer["reversed"] or account in self.closed_accounts:
             return error(400, None)
         if credit["net"] > self.funds("available", credit["currency"], account):
             return error(400, "balance_insufficient")
-        transfer["reversed"] = True
-        made = self.add("transfer_reversal", "trr", request)
+        return 200, self.add_reversal(transfer, request)
+
+    def add_reversal(self, transfer, request=None):
+        account, credit = transfer["destination"], self.credit_of(transfer)
+        transfer |= {"reversed": True, "amount_reversed": transfer["amount"]}
+        made = self.add("transfer_reversal", "trr", request, transfer=transfer["id"])
         self.book("payment_refund", -credit["net"], credit["currency"], account=account)
         self.book("transfer_refund", transfer["amount"], transfer["currency"], made)
-        return 200, made
+        return made
 
     def create_payout(self, request):
         amount, currency = int(request.form["amount"]), request.form["currency"]

@@ -1,5 +1,7 @@
 """Payment intents, refunds, disputes and fraud warnings. The platform settles only in euros."""
 
+import re
+
 from harness.fake_stripe.store import CONVERSION_FEE, convert, error, locked
 from harness.fake_stripe.webhooks import Webhooks
 from harness.story import CARD, CARD_WITH_SECOND_STEP, DECLINED_CARD
@@ -11,6 +13,7 @@ FEES = {"card": (0.015, 25), "ideal": (0, 29), "bancontact": (0, 35), "sepa_debi
         "paypal": (0.002, 10)}  # a share and a fixed part
 EURO_METHODS = {"ideal", "bancontact", "sepa_debit"}
 DISPUTE_FEE = 2000
+SEARCH_DELAY_S = 3600  # the longest that Stripe names
 FINAL_DISPUTES = ("warning_closed", "won", "lost", "prevented")
 
 
@@ -20,13 +23,15 @@ class Payments(Webhooks):
         self.tokens = {}  # unused confirmation tokens, with their method and test card
         self.cards = {}  # for each intent, its test card
         self.inactive_methods = set()
+        self.has_search = True  # accounts in India lack it
+        self.searchable = set()  # intents that the search knows before its delay is over
 
     # -- for tests ---------------------------------------------------------------------------------
 
     @locked
     def confirmation_token(self, method="card", card=CARD):
         """Returns what the Payment Element gives the shop."""
-        token = self.add("confirmation_token", "ctoken",
+        token = self.add("confirmation_token", "ctoken", payment_intent=None,
                          payment_method_preview={"type": method})["id"]
         self.tokens[token] = method, card
         return token
@@ -123,6 +128,8 @@ class Payments(Webhooks):
                           capture_method="manual" if is_manual else "automatic",
                           payment_method=self.add("payment_method", "pm", type=method)["id"])
         self.cards[intent["id"]] = card
+        if "confirmation_token" in form:
+            self.objects[form["confirmation_token"]]["payment_intent"] = intent["id"]
         if card == DECLINED_CARD:
             reason = {"code": "card_declined", "decline_code": "insufficient_funds"}
             intent |= {"status": "requires_payment_method", "last_payment_error": reason}
@@ -137,6 +144,16 @@ class Payments(Webhooks):
         else:
             self.authorize(intent)
         return 200, intent
+
+    def search_intents(self, request):
+        """Knows only queries for one value of the metadata."""
+        query = re.fullmatch(r"""metadata\[(['"])(\w+)\1\]:(['"])(.*)\3""", request.form["query"])
+        if not query or not self.has_search:
+            return error(400, None, param="query")
+        found = [one for one in reversed(self.find("payment_intent"))
+                 if one["metadata"].get(query[2], "").lower() == query[4].lower()
+                 and (one["id"] in self.searchable or one["created"] + SEARCH_DELAY_S < self.now())]
+        return 200, {"object": "search_result", "data": found, "has_more": False}
 
     @locked
     def read_intent_as_browser(self, request):

@@ -89,6 +89,8 @@ class FakeStripe(Connect):
         # For the last part of a path: a function that handles the next POST. It gets a function
         # that carries the request out, and returns the response, or None to stay silent.
         self.faults = {}
+        self.read_failures = {}  # for a path: the response to every GET
+        self.short_lists = set(SHORT_LISTS)
         self.server = Server(("127.0.0.1", 0), Handler)
         self.server.stripe = self
         self.url = f"http://127.0.0.1:{self.server.server_port}"
@@ -140,6 +142,12 @@ class FakeStripe(Connect):
         self.receiver = address
         books.provider_checks.add(self.check_books)
 
+    def forget_keys(self):
+        """Stripe does that after a day, when its search has long caught up."""
+        with self.lock:
+            self.responses.clear()
+            self.searchable = {one["id"] for one in self.find("payment_intent")}
+
     def advance(self, days):
         self.wait_for_webhooks()
         with self.lock:
@@ -148,7 +156,7 @@ class FakeStripe(Connect):
             if self.clock:
                 self.clock.advance(seconds)
             if days >= 1:
-                self.responses.clear()
+                self.forget_keys()
             self.run_due_steps()
             self.pay_waiting_refunds()
         self.wait_for_webhooks()
@@ -189,6 +197,8 @@ class FakeStripe(Connect):
             return self.read_intent_as_browser(request)
         if request.headers.get("Authorization") != f"Bearer {self.key}":
             return error(401, None)
+        if request.method == "GET" and (failure := self.read_failures.get(request.path)):
+            return failure
         fault = request.method == "POST" and self.faults.pop(request.path.split("/")[-1], None)
         return fault(lambda: self.carry_out(request)) if fault else self.carry_out(request)
 
@@ -214,6 +224,7 @@ class FakeStripe(Connect):
         special = {"GET /v1/account": self.read_platform,
                    "GET /v1/balance": self.read_balance,
                    "GET /v1/country_specs/DE": self.read_country_spec,
+                   "GET /v1/payment_intents/search": self.search_intents,
                    "GET /v1/radar/early_fraud_warnings":
                        lambda _: self.list_objects("radar.early_fraud_warning", request),
                    "POST /v2/core/accounts": self.create_v2_account,
@@ -246,5 +257,5 @@ class FakeStripe(Connect):
                  if self.owners[one["id"]] == request.account and one["created"] >= since]
         if after:
             found = found[found.index(self.objects[after]) + 1:]
-        size = 2 if kind in SHORT_LISTS else limit
+        size = 2 if kind in self.short_lists else limit
         return 200, {"object": "list", "data": found[:size], "has_more": len(found) > size}

@@ -1,0 +1,147 @@
+"""After a restore or a long outage, the market has the charges, refunds and labels that its
+providers have. After each test, `verify` must be clean, and the ledger must equal Stripe's
+balance."""
+
+import pytest
+
+from harness.fake_sendcloud import FakeSendcloud
+from harness.fake_stripe.steps import attention
+from harness.node import run_program
+from harness.operating import ctl
+from harness.parcels import Parcel
+from harness.payouts import balance, wait_for
+from harness.restoring import RestorableMarket
+from harness.story import CARD, CARD_WITH_SECOND_STEP, euros
+from harness.writers import CONNECTION_ERRORS
+
+
+@pytest.fixture
+def shop(tmp_path):
+    with RestorableMarket(tmp_path) as made:
+        yield made
+
+
+def check_out(shop, price=5000):
+    return shop.buyer.check_out(shop.seller.sell(price=euros(price)))
+
+
+def cancel(shop, order):
+    shop.buyer.api.post(f"/v1/orders/{order}/cancel", {}).expect(200)
+
+
+def expect_one_paid_order(shop):
+    wait_for(lambda: ([one["status"] for one in shop.buyer.orders()], shop.charged(),
+                      shop.refunded()), (["paid"], [5000], []))
+    shop.wait_until_at_rest()
+    assert (shop.charged(), shop.refunded(), balance(shop.seller)) == ([5000], [], (4500, 0, 0))
+
+
+def test_an_order_that_was_refunded_after_the_backup_is_not_shipped(shop):
+    [order] = shop.buyer.pay(check_out(shop, 10_000))["order_ids"]
+    shop.back_up()
+    cancel(shop, order)
+    wait_for(shop.refunded, [10_000])
+    shop.restore()
+    shop.confirm()
+    wait_for(lambda: balance(shop.seller), (0, 0, 0))
+    shop.seller.api.post(f"/v1/orders/{order}/ship", {"carrier": "DHL"}).expect(409)
+    assert shop.refunded() == [10_000] and shop.findings() == [("refund_booked", 10_000)]
+
+
+def test_a_lost_refund_goes_to_its_own_order_of_a_payment(shop):
+    """The prices are equal, so that the amount does not reveal the order."""
+    other, cart = shop.market.seller(), shop.buyer.cart()
+    for seller in shop.seller, other:
+        shop.buyer.add_to_cart(cart, seller.sell(price=euros(5000)))
+    shop.buyer.pay(shop.buyer.check_out_cart(cart))
+    shop.back_up()
+    cancel(shop, next(one["id"] for one in shop.buyer.orders() if one["seller_id"] == other.id))
+    wait_for(shop.refunded, [5000])
+    shop.restore()
+    shop.confirm()
+    wait_for(lambda: (balance(shop.seller), balance(other)), ((4500, 0, 0), (0, 0, 0)))
+    assert shop.refunded() == [5000] and shop.findings() == [("refund_booked", 5000)]
+
+
+@pytest.mark.parametrize("method", ["token", "reusable"])
+def test_a_charge_that_ran_during_the_backup_gets_its_order(shop, method):
+    shop.stripe.faults["payment_intents"] = lambda run: shop.backups.create(shop.node) and run()
+    shop.buyer.pay(check_out(shop), shop.stripe.confirmation_token() if method == "token" else CARD)
+    shop.restore(days=2)
+    shop.confirm()
+    expect_one_paid_order(shop)
+
+
+def test_a_second_step_that_ended_after_the_backup_gets_its_order(shop):
+    shop.buyer.try_to_pay(check_out(shop), CARD_WITH_SECOND_STEP).expect(402)
+    shop.back_up()
+    shop.stripe.finish_action(*shop.stripe.find("payment_intent"))
+    expect_one_paid_order(shop)
+    shop.restore(days=2)
+    shop.confirm()
+    expect_one_paid_order(shop)
+
+
+def test_a_debit_whose_answer_and_webhook_a_crash_has_lost_gets_its_order(shop):
+    def crash(carry_out):
+        carry_out()
+        shop.node.process.kill()
+
+    shop.stripe.faults["payment_intents"], shop.stripe.loses_webhooks = crash, True
+    with pytest.raises(CONNECTION_ERRORS):
+        shop.buyer.try_to_pay(check_out(shop), shop.stripe.confirmation_token("sepa_debit"))
+    shop.node.wait()
+    shop.stripe.finish_action(*shop.stripe.find("payment_intent"))
+    shop.stripe.advance(8)
+    shop.start()
+    expect_one_paid_order(shop)
+
+
+def test_a_person_refunds_or_keeps_each_charge_whose_order_is_lost(shop):
+    shop.buyer.pay(check_out(shop, 1000))
+    shop.back_up()
+    for price in 2000, 3000:
+        shop.buyer.pay(check_out(shop, price))
+    cancel(shop, *shop.buyer.pay(check_out(shop, 4000))["order_ids"])
+    wait_for(shop.refunded, [4000])
+    intents = shop.stripe.find("payment_intent")
+    known, unsent, sent, _ = (one["metadata"]["resalehub_id"] for one in intents)
+    shop.restore(days=2)
+    printed = shop.confirm()
+    wait_for(lambda: [attention(shop.market, one) for one in intents],
+             [[], ["order_lost"], ["order_lost"], []])
+    shop.wait_until_at_rest()
+    assert shop.refunded() == [4000] and shop.findings() == [
+        ("charge_without_order", 2000), ("charge_without_order", 3000), ("refund_booked", 4000)]
+    assert {line.split()[0] for line in printed.splitlines()
+            if shop.buyer.email in line} == {unsent, sent}
+
+    for _ in range(2):
+        ctl(shop.node, "restore", "--refund", unsent)
+        ctl(shop.node, "restore", "--keep", sent)
+    for refused in ("--refund", known), ("--keep", unsent), ("--refund", shop.buyer.id):
+        assert run_program("ctl", "restore", *refused, "--admin", shop.node.admin)[0] == 1
+    wait_for(lambda: (shop.refunded(), shop.operator.get_all("/admin/payments")),
+             ([4000, 2000], []))
+    shop.wait_until_at_rest()
+    [books] = shop.stripe.check_books()["currencies"]
+    assert (books["income"], books["owed"]) == (100 + 3000, 900)
+    assert shop.buyer.email not in ctl(shop.node, "restore")
+
+
+def test_a_lost_label_is_listed_and_is_not_bought_again(tmp_path):
+    with FakeSendcloud() as sendcloud, RestorableMarket(tmp_path, sendcloud.node_options()) as shop:
+        known, *lost = (Parcel(shop.seller, shop.buyer) for _ in range(4))
+        known.request_label().wait_for("ready")
+        shop.back_up()
+        for parcel in lost:  # more than one page
+            parcel.request_label().wait_for("ready")
+        sent = lost[0]
+        sendcloud.set_status(*sendcloud.bought_for(sent.id), "TO_SORTING")
+        shop.restore()
+        printed = shop.confirm()
+        sent.request_label().wait_for_order("shipped")
+        sent.wait_for_bookings(("label", 550))
+        assert len(sendcloud.shipments) == 4
+        assert {line.split()[0]: "was sent" in line for line in printed.splitlines()
+                if line.startswith("ord_")} == {one.order_id: one is sent for one in lost}
