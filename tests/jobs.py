@@ -48,6 +48,7 @@ SPECIAL_SIMULATIONS = [
     ("imports", 6, "--splits --workloads imports"),
     ("stragglers", 4, "--workloads stragglers"),
     ("bad disks", 10, "--workloads bad_disk,registers,carts"),  # the full check has 2,000 seeds
+    ("restores", 12, "--workloads restores"),
     ("outages", 10, "--workloads outages"),
 ]
 BROKEN_SEEDS_MAX = 100

@@ -20,6 +20,7 @@ add_library(resalehub_simulation STATIC
   timeline.cpp
   trace.cpp
   wire.cpp
+  workload_mix.cpp
 )
 target_link_libraries(resalehub_simulation PUBLIC resalehub_base)
 
@@ -52,6 +53,8 @@ add_library(resalehub_simulated_cluster STATIC
   cluster_scenario.cpp
   disk_faults.cpp
   log_checker.cpp
+  long_faults.cpp
+  outside_providers.cpp
   process.cpp
   simulated_cluster.cpp
   workload.cpp
@@ -88,6 +91,7 @@ add_library(resalehub_simulated_cluster STATIC
   workloads/office/totals_workload.cpp
   workloads/operations/bad_disk_workload.cpp
   workloads/operations/outage_workload.cpp
+  workloads/operations/restore_workload.cpp
   workloads/outbox_workload.cpp
   workloads/picture_workload.cpp
   workloads/purchase_workload.cpp
@@ -113,7 +117,7 @@ add_library(resalehub_simulated_cluster STATIC
 )
 target_link_libraries(resalehub_simulated_cluster
   PUBLIC resalehub_simulation resalehub_simulated_disk resalehub_cluster resalehub_search)
-split_into_units(resalehub_simulated_cluster "workloads=/workloads/")
+split_into_units(resalehub_simulated_cluster "deals=/(deals|office|operations)/" "workloads=/workloads/")
 add_executable(simulation runner/broken_variant_runner.cpp)
 target_link_libraries(simulation PRIVATE resalehub_simulation_main resalehub_simulated_cluster)
 
@@ -225,7 +229,7 @@ add_executable(fault_matrix_test scenarios/fault_matrix_test.cpp)
 target_link_libraries(fault_matrix_test PRIVATE resalehub_test_main resalehub_kit)
 add_executable(simulated_cluster_test scenarios/cluster_test.cpp scenarios/failover_test.cpp scenarios/idle_test.cpp
   scenarios/moderation_outage_test.cpp scenarios/split_test.cpp scenarios/regions_test.cpp scenarios/upgrade_test.cpp
-  scenarios/roles_test.cpp scenarios/soak_test.cpp scenarios/versions_test.cpp)
+  scenarios/long_absence_test.cpp scenarios/roles_test.cpp scenarios/soak_test.cpp scenarios/versions_test.cpp)
 target_link_libraries(simulated_cluster_test PRIVATE resalehub_test_main resalehub_kit)
 
 # The part of the kit that needs the gateway.

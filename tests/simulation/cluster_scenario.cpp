@@ -4,6 +4,7 @@
 
 #include "actors/entity_kinds.hpp"
 #include "tests/simulation/stable_hash.hpp"
+#include "tests/simulation/workload_mix.hpp"
 #include "tests/simulation/workloads/account_entity.hpp"
 #include "tests/simulation/workloads/alarm_entity.hpp"
 #include "tests/simulation/workloads/register_entity.hpp"
@@ -21,7 +22,7 @@ const entity_kind* kinds(kind_prefix prefix) {
 run_options draw_cluster_options(std::uint64_t seed) {
   std::array<std::string_view, workload_rows.size()> names;
   for (std::size_t n = 0; n < names.size(); ++n) names[n] = workload_rows[n].name;
-  return draw_options(seed, std::span{names}.subspan(undrawn_workloads));
+  return mix_workloads(draw_options(seed, names));
 }
 
 /// The last applied entry and a hash of all rows of a replica.
@@ -109,6 +110,9 @@ void shorten_fault_phase(run_options& options, schedule& faults, std::int64_t to
 }
 
 run_result run(run_options options, schedule faults, trace& log) {
+  for (const auto& name : options.workloads)
+    if (!can_share_run(name, "days"))
+      std::erase_if(faults, [](const fault& one) { return one.kind == fault_kind::days_pass; });
   // That workload moves clocks itself, and needs a majority of them to be right.
   if (std::ranges::count(options.workloads, "deadlines") > 0) {
     options.machines = std::max(options.machines, 3u);
@@ -148,6 +152,7 @@ run_result run(run_options options, schedule faults, trace& log) {
                                  .extension_s = static_cast<std::int64_t>(options.seed % 3),
                                  .reminder_s = 2};
   }
+  if (std::ranges::count(options.workloads, "restores") > 0) cluster.use_outside_providers();
   if (has_bad_disk) cluster.options_of_nodes().check_interval = milliseconds{3000};
   if (has_outage) cluster.options_of_nodes().clocks.outage = std::chrono::hours{1};
   if (std::ranges::count(options.workloads, "old_totals") > 0) {

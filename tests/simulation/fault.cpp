@@ -41,6 +41,7 @@ constexpr std::array<kind_row, fault_kinds + 2> kinds{{
     {"actor_kill", fault_class::actors},
     {"actor_throw", fault_class::actors},
     {"actor_stall", fault_class::actors},
+    {"days_pass", fault_class::days},
     {"rolled_back_disk", fault_class::disks_rotten},
     {"damaged_table", fault_class::disks_rotten},
 }};
@@ -48,7 +49,7 @@ constexpr std::array<kind_row, fault_kinds + 2> kinds{{
 constexpr std::array<std::string_view, fault_classes> classes{
     "links_slow",    "links_cut",    "links_broken", "links_garbled", "disks_failing",
     "disks_stalled", "disks_full",   "disks_rotten", "clocks",        "pauses",
-    "crashes",       "replacements", "actors"};
+    "crashes",       "replacements", "actors",       "days"};
 
 /// Parses a line from its front. After the first error everything it returns is meaningless and
 /// `complete` is false.

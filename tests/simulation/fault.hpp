@@ -48,12 +48,15 @@ enum class fault_kind : std::uint8_t {
   actor_kill,   ///< an actor is killed [one of them]
   actor_throw,  ///< an actor's handler throws [one of them]
   actor_stall,  ///< an actor handles no messages until the end [one of them]
+  /// Days pass for everybody, while `machines` are cut off from `others`, or down if there are no
+  /// others [days]
+  days_pass,
   // No seed draws these faults of disks; the workload "bad_disk" schedules them.
   rolled_back_disk,  ///< at the end the process dies, and gets the disk of the fault's start back
   damaged_table,     ///< 16 bytes of a table file change [one of them]
 };
 /// The number of kinds that seeds draw.
-inline constexpr std::size_t fault_kinds = 26;
+inline constexpr std::size_t fault_kinds = 27;
 
 /// Groups of fault kinds. Each seed switches each group on or off.
 enum class fault_class : std::uint8_t {
@@ -70,8 +73,9 @@ enum class fault_class : std::uint8_t {
   crashes,
   replacements,
   actors,
+  days,
 };
-inline constexpr std::size_t fault_classes = 13;
+inline constexpr std::size_t fault_classes = 14;
 
 std::string_view name_of(fault_kind kind);
 std::string_view name_of(fault_class which);

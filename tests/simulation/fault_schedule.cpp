@@ -43,6 +43,7 @@ fault_range range_of(fault_kind kind) {
     case fault_kind::crash_loop: return {1'000, 8'000, 2, 6};
     case fault_kind::crash_all: return {200, 3'000, 0, 100};
     case fault_kind::replace: return {500, 5'000};
+    case fault_kind::days_pass: return {2'000, 12'000, 1, 40};
     case fault_kind::actor_kill: return {0, 0, 0, 1'000'000'000};
     case fault_kind::actor_throw: return {0, 0, 0, 1'000'000'000};
     case fault_kind::actor_stall: return {100, 5'000, 0, 1'000'000'000};
@@ -53,6 +54,7 @@ fault_range range_of(fault_kind kind) {
 std::int64_t mean_gap_ms(fault_class which, random_stream& random) {
   switch (which) {
     case fault_class::replacements: return random.between(15'000, 40'000);
+    case fault_class::days:
     case fault_class::disks_failing:
     case fault_class::disks_rotten:
     case fault_class::disks_full: return random.between(10'000, 40'000);
@@ -117,6 +119,11 @@ void draw_sides(const run_options& options, fault& one, random_stream& random) {
   }
 }
 
+void draw_absence(const run_options& options, fault& one, random_stream& random) {
+  one.machines = some_of(options, random.between(1, options.machines), random);
+  if (random.below(2) == 0) one.others = machine_set::first(options.machines) - one.machines;
+}
+
 fault draw_fault(const run_options& options, fault_class of, random_stream& random) {
   fault one;
   one.kind = draw_kind(of, random);
@@ -127,6 +134,7 @@ fault draw_fault(const run_options& options, fault_class of, random_stream& rand
   one.duration_ms = std::max(one.duration_ms, range.duration_ms_min);
   one.strength = random.between(range.strength_min, range.strength_max);
   if (is_of_links(of)) draw_sides(options, one, random);
+  else if (one.kind == fault_kind::days_pass) draw_absence(options, one, random);
   else if (one.kind == fault_kind::crash_all) one.machines = machine_set::first(options.machines);
   else one.machines = some_of(options, 1, random);
   return one;
@@ -150,6 +158,7 @@ std::int64_t down_until_ms(const fault& one) {
     case fault_kind::damaged_table:
     case fault_kind::flipped_bit:
     case fault_kind::replace: return one.end_ms() + refill_ms;
+    case fault_kind::days_pass:
     case fault_kind::crash_all:  // a majority is down, but no synced data is lost
     case fault_kind::slow_link:
     case fault_kind::delay_spike:

@@ -221,9 +221,10 @@ void log_checker::applying(machine_number machine, const committed_entries& entr
     check(unpack(*entries.members, changed), "stored members can be read");
     members_[entries.partition][changed.index] = changed.members;
   }
-  count_events(entries);
+  count_events(entries.lists);
   auto expected = of.applied;
   std::size_t lists = 0;
+  std::size_t fresh_lists = 0;
   for (auto at = of.entries.upper_bound(of.applied);
        at != of.entries.end() && at->first <= entries.index; ++at) {
     ++entries_applied_;
@@ -231,6 +232,7 @@ void log_checker::applying(machine_number machine, const committed_entries& entr
     lists += at->second.writes;
     const auto [found, fresh] =
         applied_entries_.try_emplace({entries.partition, at->first}, at->second);
+    fresh_lists += fresh && at->second.writes;
     if (fresh && !is_on_majority(entries.partition, at->first, at->second.term))
       report_("R7", at_entry(machine, entries.partition, at->first) +
                         " is applied, but not synced on a majority");
@@ -244,12 +246,31 @@ void log_checker::applying(machine_number machine, const committed_entries& entr
     report_("R5", at_entry(machine, entries.partition, of.applied + 1) +
                       ": not all entries up to " + std::to_string(entries.index) + " are applied");
   of.applied = entries.index;
+  if (!skips) add_to_history(std::span{entries.lists}.last(fresh_lists));
 }
 
-void log_checker::count_events(const committed_entries& entries) {
+void log_checker::add_to_history(std::span<const write_lists::value_type> lists) {
+  for (const auto& list : lists)
+    check(visit(*list, deliveries_), "a committed write list can be read");
+  history_.insert(history_.end(), lists.begin(), lists.end());
+  if (!deliveries_.violation().empty()) report_("D1", deliveries_.violation());
+}
+
+void log_checker::start_again(const write_lists& restored) {
+  applied_entries_.clear();
+  holders_.clear();
+  members_.clear();
+  hashes_.clear();
+  versions_.clear();
+  deliveries_.clear();
+  history_.clear();
+  count_events(restored);
+  add_to_history(restored);
+}
+
+void log_checker::count_events(const write_lists& lists) {
   event_counter counter(versions_);
-  for (const auto& list : entries.lists)
-    check(visit(*list, counter), "a committed write list can be read");
+  for (const auto& list : lists) check(visit(*list, counter), "a committed write list can be read");
 }
 
 std::uint64_t log_checker::committed_version(const entity_id& of) const {

@@ -13,7 +13,7 @@
 ///   R9  A retired member never returns.
 ///
 /// It also counts the committed events of each entity, with which simulated_cluster.cpp checks the
-/// invariant A2. One thread.
+/// invariant A2, and keeps the committed rows for D1 and for backups. One thread.
 
 #include <cstdint>
 #include <functional>
@@ -23,14 +23,18 @@
 #include "cluster/network/membership.hpp"
 #include "storage/applier.hpp"
 #include "storage/log_writer.hpp"
+#include "tests/simulation/delivery_checker.hpp"
 #include "tests/simulation/machine.hpp"
 
 namespace resalehub::simulation {
 
+using write_lists = std::vector<std::shared_ptr<const std::string>>;
+
 class log_checker {
  public:
   using violation_callback = std::function<void(std::string invariant, std::string sentence)>;
-  explicit log_checker(violation_callback report) : report_(std::move(report)) {}
+  log_checker(std::uint32_t partitions, violation_callback report)
+      : report_(std::move(report)), deliveries_(partitions) {}
 
   /// Wrap the log writer and the applier of a node. The wrappers call the functions below.
   std::unique_ptr<inline_log_writer> watched(machine_number machine,
@@ -57,6 +61,15 @@ class log_checker {
   /// How many events of an entity are committed, according to the entries applied so far on any
   /// node.
   std::uint64_t committed_version(const entity_id& of) const;
+  /// The committed writes of all partitions. Each comes after those that have caused it.
+  const write_lists& history() const { return history_; }
+  /// Frees the memory of `history` and of D1, in a run that measures it and takes no backups.
+  void drop_history() {
+    history_.clear();
+    deliveries_.clear();
+  }
+  /// Call this when a new cluster starts with these rows.
+  void start_again(const write_lists& restored);
 
  private:
   struct entry {
@@ -87,10 +100,13 @@ class log_checker {
                           const stored_log& stored);
   void check_vote(const std::string& where, replica& of, const hard_state& hard);
   void add_holder(machine_number machine, group_number group, const log_entry& one);
-  void count_events(const committed_entries& entries);
+  void count_events(const write_lists& lists);
+  void add_to_history(std::span<const write_lists::value_type> lists);
   bool is_on_majority(group_number group, std::uint64_t index, std::uint64_t term);
 
   violation_callback report_;
+  delivery_checker deliveries_;
+  write_lists history_;
   std::map<std::pair<machine_number, group_number>, replica> replicas_;
   /// The entries that were applied somewhere.
   std::map<position, entry> applied_entries_;

@@ -36,6 +36,7 @@ void add_effect(path_state& state, const fault& by) {
     case fault_kind::stalled_disk:
     case fault_kind::full_disk:
     case fault_kind::rolled_back_disk:
+    case fault_kind::days_pass:
     case fault_kind::damaged_table:
     case fault_kind::flipped_bit:
     case fault_kind::clock_jump:

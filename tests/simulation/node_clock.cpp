@@ -40,6 +40,11 @@ void node_clock::jump(milliseconds by) {
   wall_ns_ += by.count() * millisecond_ns;
 }
 
+void node_clock::skip(milliseconds by) {
+  jump(by);
+  skipped_ns_ += by.count() * millisecond_ns;
+}
+
 void node_clock::drift(std::int64_t per_million) {
   check(-drift_per_million_max <= per_million && per_million <= drift_per_million_max,
         "a clock drifts by 1,000 ppm at most");
@@ -59,7 +64,7 @@ void node_clock::thaw() {
 
 void node_clock::correct() {
   update_base();
-  wall_ns_ = time_.now();
+  wall_ns_ = time_.now() + skipped_ns_;
   drift_per_million_ = 0;
   frozen_ = false;
 }

@@ -22,6 +22,8 @@ class node_clock final : public clock_port {
 
   /// Moves the wall clock forward or back, also while it is frozen.
   void jump(milliseconds by);
+  /// Like `jump`, for time that really passes, so `correct` keeps it.
+  void skip(milliseconds by);
   void drift(std::int64_t per_million);
   void freeze();
   /// Continues from the time at which the clock was frozen.
@@ -39,6 +41,7 @@ class node_clock final : public clock_port {
   virtual_ns base_at_ = 0;       ///< the virtual time of the following two values
   virtual_ns wall_ns_ = 0;       ///< since the run began
   virtual_ns monotonic_ns_ = 0;  ///< since the run began
+  virtual_ns skipped_ns_ = 0;
   std::int64_t drift_per_million_ = 0;
   bool frozen_ = false;
 };

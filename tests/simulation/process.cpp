@@ -10,6 +10,7 @@
 #include "search/client.hpp"
 #include "storage/file_keys.hpp"
 #include "storage/storage_failure.hpp"
+#include "tests/simulation/outside_providers.hpp"
 #include "tests/simulation/workloads/broken_picture_port.hpp"
 #include "tests/simulation/workloads/deals/parcel_labels.hpp"
 #include "tests/simulation/workloads/flaky_payment_port.hpp"
@@ -85,8 +86,9 @@ process::process(const process_environment& environment, const process_machine& 
   if (environment.has_settings) {
     auto defaults = market::default_settings();
     defaults.delivery = simulated_delivery_table();
-    defaults.categories.emplace_back().id = "shop";  // that of most workloads' listings
-    defaults.categories.emplace_back().id = "splits";
+    for (const auto* of_workload :
+         {"shop", "splits", "webhooks", "watched", "walked", "wished", "invoiced"})
+      defaults.categories.emplace_back().id = of_workload;
     if (!defaults.duties) defaults.duties.emplace();
     defaults.duties->notices.on = true;
     if (environment.has_safeguards) defaults.safeguards = simulated_safeguards();
@@ -110,6 +112,7 @@ process::process(const process_environment& environment, const process_machine& 
   options.secret = "secret";
   options.join_request = {persisted_.key,       persisted_.name, "", address_of(machine_), "", "",
                           persisted_.partitions};
+  options.join_request.restore = persisted_.known.restore;
   options.join_request.region = persisted_.region;
   options.join_request.profile = persisted_.profile;
   options.join_request.format = persisted_.program_format;
@@ -148,6 +151,11 @@ void process::open_stores(const process_environment& environment) {
     auto state = state_store::open(options);
     if (!state) return fail_with(state.problem().detail);
     state_ = std::move(*state);
+    for (const auto& rows : persisted_.restored_rows) {
+      state_->import_rows(*rows);
+      disk_.run_background();
+    }
+    if (!std::exchange(persisted_.restored_rows, {}).empty()) state_->sync();
     disk_.run_background();
     // A node that has lost its partition map still has the logs of added groups.
     const auto known = std::max(persisted_.partitions, persisted_.known.map.group_count());
@@ -163,20 +171,24 @@ void process::open_payment(const process_environment& environment) {
   own_router_ = std::make_unique<own_node_router>(actors_);
   messaging_ = make_sandbox_messaging_port(*own_router_);
   for (const auto* name : {"email", "sms", "push"}) external_ports[name] = messaging_.get();
-  payment_ = make_sandbox_payment_port(*own_router_);
+  const auto open = [&](std::string_view port, auto make_sandbox) {
+    return environment.providers ? environment.providers->make_port(port, persisted_.known.restore)
+                                 : make_sandbox(*own_router_);
+  };
+  payment_ = open(psp::port, make_sandbox_payment_port);
   const auto provider_stream =
       "payment/" + std::to_string(machine_) + "/" + std::to_string(persisted_.incarnation);
   if (environment.is_flaky("payment"))
     payment_ = std::make_unique<flaky_payment_port>(
         std::move(payment_), environment.time, random_stream(environment.seed, provider_stream));
   external_ports["payment"] = payment_.get();
-  payout_ = make_sandbox_payout_port(*own_router_);
+  payout_ = open(payout_port::name, make_sandbox_payout_port);
   if (environment.is_flaky("payout"))
     payout_ = std::make_unique<flaky_payment_port>(
         std::move(payout_), environment.time,
         random_stream(environment.seed, provider_stream + "/payout"));
   external_ports["payout"] = payout_.get();
-  carrier_ = make_sandbox_carrier_port(*own_router_);
+  carrier_ = open(carrier_port::name, make_sandbox_carrier_port);
   if (environment.is_flaky("carrier"))
     carrier_ = std::make_unique<flaky_payment_port>(
         std::move(carrier_), environment.time,

@@ -36,10 +36,12 @@ struct persisted_node {
   controller::node_profile profile = {};
   std::optional<clock_record> clock = {};
   bool is_damaged = false;
-  bool is_rebuild = false;  ///< it joins in place of a damaged node
-  std::string barred = {};  ///< why it must not run any more
+  bool is_rebuild = false;         ///< it joins in place of a damaged node
+  std::string barred = {};         ///< why it must not run any more
+  write_lists restored_rows = {};  ///< the next start imports them
 };
 
+class outside_providers;
 class process;
 
 /// Lets a test intercept what a node does. Empty functions change nothing.
@@ -73,6 +75,7 @@ struct process_environment {
   std::optional<market::auction_settings> auctions = {};  ///< needs `has_settings`
   flaky_providers flaky = flaky_providers::by_seed;
   bool has_watchers = false;  ///< otherwise nodes report no channels, and are sent every push
+  outside_providers* providers = nullptr;  ///< null: the sandboxes
 
   bool is_flaky(const std::string& port) const;
 };

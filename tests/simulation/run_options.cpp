@@ -5,12 +5,14 @@
 #include <map>
 
 #include "tests/simulation/random_stream.hpp"
+#include "tests/simulation/workload_mix.hpp"
 
 namespace resalehub::simulation {
 
 namespace {
 
 constexpr std::uint32_t half_per_million = 500'000;
+constexpr std::array<std::string_view, 3> limit_names{"ordinary", "small", "mixed"};
 /// Low, because many runs with few workloads find more bugs than few runs with many.
 constexpr std::uint32_t workload_per_million = 120'000;
 
@@ -54,10 +56,6 @@ class named_values {
     const auto [end, wrong] = std::from_chars(value.data(), value.data() + value.size(), out);
     complete_ = complete_ && wrong == std::errc{} && end == value.data() + value.size();
   }
-  template <class Choice>
-  void choice(std::string_view name, Choice& out, std::string_view second) {
-    out = text(name) == second ? Choice{1} : Choice{0};
-  }
   std::vector<std::string_view> list(std::string_view name) {
     const auto value = text(name);
     return value == "none" ? std::vector<std::string_view>{} : split(value, ',');
@@ -86,7 +84,7 @@ run_options draw_options(std::uint64_t seed, std::span<const std::string_view> o
   drawn.partitions = static_cast<std::uint32_t>(shape.between(1, 4));
   drawn.clients = static_cast<std::uint32_t>(shape.between(1, 8));
   drawn.limits = shape.chance(half_per_million) ? size_limits::small : size_limits::ordinary;
-  shape.next();  // of an option that was removed: without it every seed would draw other values
+  if (shape.next() % 3 == 0) drawn.limits = size_limits::mixed;
   drawn.warmup_ms = shape.between(1'000, 5'000);
   drawn.fault_phase_ms = shape.between(10'000, 60'000);
   random_stream switches(seed, "options/faults");
@@ -102,6 +100,9 @@ run_options draw_options(std::uint64_t seed, std::span<const std::string_view> o
 
 run_options with_splits(run_options drawn) {
   random_stream choices(drawn.seed, "options/splits");
+  std::erase_if(drawn.workloads, [](const std::string& name) {
+    return name == "splits" || name == "resizing" || !can_share_run(name, "splits");
+  });
   while (drawn.workloads.size() > 2)
     std::erase(drawn.workloads, std::string{choices.one_of(drawn.workloads)});
   drawn.workloads.emplace_back("splits");
@@ -126,7 +127,7 @@ std::string to_text(const run_options& of) {
   number("machines", of.machines);
   number("partitions", of.partitions);
   number("clients", of.clients);
-  out += of.limits == size_limits::small ? " limits small" : " limits ordinary";
+  out += " limits " + std::string{limit_names.at(static_cast<std::size_t>(of.limits))};
   number("warmup_ms", of.warmup_ms);
   number("fault_phase_ms", of.fault_phase_ms);
   out += " faults " + joined(of.faults, [](fault_class which) { return name_of(which); });
@@ -141,7 +142,9 @@ std::optional<run_options> options_from_text(std::string_view line) {
   values.number("machines", read.machines);
   values.number("partitions", read.partitions);
   values.number("clients", read.clients);
-  values.choice("limits", read.limits, "small");
+  const auto* limits = std::ranges::find(limit_names, values.text("limits"));
+  if (limits == limit_names.end()) return std::nullopt;
+  read.limits = static_cast<size_limits>(limits - limit_names.begin());
   values.number("warmup_ms", read.warmup_ms);
   values.number("fault_phase_ms", read.fault_phase_ms);
   for (const auto name : values.list("faults")) {

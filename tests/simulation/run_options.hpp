@@ -15,8 +15,9 @@
 namespace resalehub::simulation {
 
 /// `small` makes logs compact early and keeps few entities in memory, so that a run of a minute
-/// reaches states that take a production cluster days.
-enum class size_limits : std::uint8_t { ordinary, small };
+/// reaches states that take a production cluster days. With `mixed`, the seed draws each limit by
+/// itself, often at an extreme.
+enum class size_limits : std::uint8_t { ordinary, small, mixed };
 
 struct run_options {
   std::uint64_t seed = 0;

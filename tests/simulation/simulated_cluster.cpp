@@ -41,6 +41,31 @@ retention_times short_retention_for(const run_options& of) {
           .events = keeps_events ? milliseconds{0} : time};
 }
 
+/// Each limit keeps its ordinary value in half of the runs, and has its lowest one in a quarter.
+void draw_limits(const run_options& of, node_actors_options& out) {
+  random_stream random(of.seed, "options/limits");
+  const auto draw = [&]<class Limit>(Limit& limit, std::int64_t lowest, std::int64_t highest) {
+    const auto between = random.between(lowest, highest);
+    if (const auto dice = random.below(4); dice < 2)
+      limit = static_cast<Limit>(dice == 0 ? lowest : between);
+  };
+  draw(out.log_tail_bytes_max, 4096 * of.partitions, 1 << 17);
+  draw(out.sync_every_bytes, 16'384, 1 << 18);
+  draw(out.entities_memory_bytes, 1, 1 << 17);
+  draw(out.forwarders, 1, 3);
+  draw(out.limits.outbox_in_flight, 4, 16);
+  draw(out.limits.pending_requests_max, 64, 512);
+  draw(out.limits.chain_steps_max, 0, 8);
+  draw(out.limits.batch_bytes_max, 2048, 16'384);
+  draw(out.limits.idempotency_records_erased_max, 8, 256);
+  draw(out.limits.retry_max, 500, 10'000);
+  draw(out.limits.retry_join_wait, 1, 500);
+  draw(out.limits.fan_out_interval, 0, 1000);
+  draw(out.limits.move_step_bytes, 4096, 65'536);
+  draw(out.limits.move_backlog_bytes_max, 65'536, 1 << 20);
+  draw(out.limits.fill_step_entities, 2, 32);
+}
+
 node_actors_options options_for(const run_options& of) {
   auto out = node_options_of(options{}).actors;
   out.tick = milliseconds{tick_ns / millisecond_ns};
@@ -74,6 +99,7 @@ node_actors_options options_for(const run_options& of) {
     out.limits.fill_step_entities = 2;
     out.limits.move_backlog_bytes_max = 65'536;
   }
+  if (of.limits == size_limits::mixed) draw_limits(of, out);
   if (!of.workloads.empty() && of.seed % 5 == 0) out.limits.retention = short_retention_for(of);
   return out;
 }
@@ -155,14 +181,16 @@ simulated_cluster::simulated_cluster(const run_options& options, trace& log,
                 .line = {},
                 .between_regions_ns =
                     options.has_regions() ? options.region_round_trip_ms * millisecond_ns / 2 : 0}),
-      log_checker_([this](std::string invariant, std::string sentence) {
-        // Expected after a flipped bit: the next start detects the loss, and the node is replaced.
-        const bool has_flipped_bit =
-            std::any_of(machines_.begin(), machines_.end(),
-                        [](const auto& one) { return one->has_flipped_bit; });
-        if (invariant == "R8" && has_flipped_bit) return;
-        report_violation(std::move(invariant), std::move(sentence));
-      }),
+      log_checker_(options.partitions,
+                   [this](std::string invariant, std::string sentence) {
+                     // Expected after a flipped bit: the next start detects the loss, and the node
+                     // is replaced.
+                     const bool has_flipped_bit =
+                         std::any_of(machines_.begin(), machines_.end(),
+                                     [](const auto& one) { return one->has_flipped_bit; });
+                     if (invariant == "R8" && has_flipped_bit) return;
+                     report_violation(std::move(invariant), std::move(sentence));
+                   }),
       environment_{.time = time_,
                    .simulated_network = network_,
                    .logs = log_checker_,
@@ -180,6 +208,7 @@ simulated_cluster::simulated_cluster(const run_options& options, trace& log,
                                    std::ranges::count(options.workloads, "seller_report") > 0 ||
                                    std::ranges::count(options.workloads, "fees") > 0 ||
                                    std::ranges::count(options.workloads, "labels") > 0 ||
+                                   std::ranges::count(options.workloads, "restores") > 0 ||
                                    std::ranges::count(options.workloads, "bundles") > 0 ||
                                    std::ranges::count(options.workloads, "extras") > 0 ||
                                    std::ranges::count(options.workloads, "tricks") > 0,
@@ -263,7 +292,7 @@ bool simulated_cluster::start_cluster() {
           std::size_t full = 0;
           for (const auto& one : view.partitions)
             full += one.members.voters.size() == wanted && !one.members.is_joint_consensus();
-          complete = view.nodes.size() == joined && (full == options_.partitions || joined == 1);
+          complete = view.nodes.size() == joined && (full == partition_count() || joined == 1);
         });
         return false;
       },
@@ -600,6 +629,7 @@ bool simulated_cluster::can_lose(const simulated_machine& of) {
 void simulated_cluster::apply(const fault& one) {
   if (newest_map().move) ++counts_["faults begun during a split or merge"];
   note(0, "fault", static_cast<std::uint64_t>(one.kind), to_text(one));
+  if (one.kind == fault_kind::days_pass) return pass_days(one);
   if (simulation::apply_fault(one, network_, time_)) return;
   for (const auto number : one.machines.list()) {
     auto& of = at(number);

@@ -53,6 +53,14 @@ struct simulated_machine {
 using client_response = std::optional<result<answer>>;
 using client_rows = std::optional<result<std::vector<listed_row>>>;
 
+/// Stands for all that was committed at one moment.
+struct simulated_backup {
+  std::size_t write_lists = 0;  ///< see `log_checker::history`
+  std::uint64_t restores = 0;   ///< of the cluster before the backup
+  instant moment;
+  partition_map map;
+};
+
 class simulated_cluster {
  public:
   simulated_cluster(const run_options& options, trace& log,
@@ -74,6 +82,25 @@ class simulated_cluster {
   void end_faults();
   /// Makes all disks fast and delays no single messages any more, for tests that measure time.
   void make_steady();
+
+  // -- long faults: in long_faults.cpp ------------------------------------------------------------
+  /// Lets time pass at once, for all machines and for the outside providers.
+  void skip_time(milliseconds time);
+  milliseconds skipped_time() const { return skipped_time_; }
+  instant true_time() const {
+    return instant{run_began_unix_ms + time_.now() / millisecond_ns} + skipped_time_;
+  }
+  /// Returns nothing during a split or merge.
+  std::optional<simulated_backup> back_up() const;
+  /// Replaces the cluster by a copy that starts from the backup, `downtime` later. It must be the
+  /// first restore since the backup. Returns false if the copy does not start.
+  bool restore(const simulated_backup& backup, milliseconds downtime);
+  /// Confirms the copy, and waits until money may move. Returns false after five minutes.
+  bool confirm_restore();
+  /// Replaces the sandboxes of payments, payouts and labels in nodes that start from now on.
+  outside_providers& use_outside_providers();
+  /// No days pass while a workload prepares itself with requests that must succeed.
+  std::uint64_t open_setup_requests = 0;
 
   // -- clients ------------------------------------------------------------------------------------
   /// Sends a request to the node on a machine. `on_response` is called exactly once, never from
@@ -144,6 +171,7 @@ class simulated_cluster {
   bool apply_to_actors(const fault& one, simulated_machine& of);
   void apply_to_process(const fault& one, simulated_machine& of);
   void pause(simulated_machine& of, virtual_ns duration);
+  void pass_days(const fault& one);
   bool can_lose(const simulated_machine& of);
   // In disk_faults.cpp.
   void schedule_rollback(simulated_machine& of, virtual_ns delay);
@@ -160,6 +188,7 @@ class simulated_cluster {
   network network_;
   log_checker log_checker_;
   testing::scripted_port webhook_receiver_;
+  std::shared_ptr<outside_providers> providers_;
   process_environment environment_;
   random_stream turn_random_;
   random_stream cost_random_;
@@ -171,6 +200,8 @@ class simulated_cluster {
   std::optional<violation> first_violation_;
   std::map<std::string, std::uint64_t> counts_;
   std::map<entity_id, std::uint64_t> skipped_versions_;
+  milliseconds skipped_time_{};
+  std::uint64_t restores_ = 0;
 };
 
 }  // namespace resalehub::simulation

@@ -12,6 +12,7 @@ struct retried_request {
   std::function<void(Response)> on_response;
   retry_policy how;
   virtual_ns until = 0;
+  milliseconds skipped_before{};  ///< `simulated_cluster::skipped_time` at the first attempt
 };
 
 template <class Response>
@@ -34,6 +35,10 @@ void send(simulated_cluster& to, machine_number machine, scan request,
 template <class Request, class Response>
 void attempt(std::shared_ptr<retried_request<Request, Response>> one) {
   auto& [cluster, random] = one->client;
+  // A client's key lasts for a day, so a later retry would be a new request.
+  if (cluster.skipped_time() != one->skipped_before &&
+      one->how.timeout_ms < setup_retries.timeout_ms)
+    return one->on_response(std::nullopt);
   const auto any = static_cast<machine_number>(1 + random.below(cluster.machines()));
   const auto machine = one->how.machine != 0 ? one->how.machine : any;
   auto request = one->request;
@@ -50,9 +55,17 @@ void attempt(std::shared_ptr<retried_request<Request, Response>> one) {
 template <class Request, class Response>
 void start_attempts(client_context client, Request request,
                     std::function<void(Response)> on_response, retry_policy how) {
+  if (how.timeout_ms >= setup_retries.timeout_ms) {
+    ++client.cluster.open_setup_requests;
+    on_response = [&cluster = client.cluster, next = std::move(on_response)](Response response) {
+      --cluster.open_setup_requests;
+      next(std::move(response));
+    };
+  }
   const auto until = client.cluster.time().now() + how.timeout_ms * millisecond_ns;
-  attempt(std::make_shared<retried_request<Request, Response>>(retried_request<Request, Response>{
-      client, std::move(request), std::move(on_response), how, until}));
+  attempt(std::make_shared<retried_request<Request, Response>>(
+      retried_request<Request, Response>{client, std::move(request), std::move(on_response), how,
+                                         until, client.cluster.skipped_time()}));
 }
 
 }  // namespace

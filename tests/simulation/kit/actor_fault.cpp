@@ -54,6 +54,12 @@ actor_fault duplicate(const message_selector& message) {
 actor_fault duplicate_late(const message_selector& message, milliseconds after) {
   return {.action = fault_action::duplicate, .message = message, .delay = after};
 }
+actor_fault duplicate_days_later(const message_selector& message) {
+  auto fault = duplicate_late(message, until_released);
+  fault.waits_for_days = true;
+  return fault;
+}
+
 actor_fault reorder(const message_selector& message) {
   return {.action = fault_action::reorder, .message = message};
 }
@@ -78,7 +84,8 @@ std::string describe_effect(const actor_fault& fault) {
   std::string out{name_of(fault.action)};
   if (fault.action == fault_action::duplicate && fault.delay.count() > 0)
     out += ", the copy delayed";
-  if (fault.delay == until_released) out += " until its release";
+  if (fault.delay == until_released)
+    out += fault.waits_for_days ? " days later" : " until its release";
   else if (fault.delay.count() > 0) out += " by " + std::to_string(fault.delay.count()) + " ms";
   if (fault.action == fault_action::refuse)
     out += " with " + std::string(code_row_of(fault.error).name);

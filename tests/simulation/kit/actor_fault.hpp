@@ -76,6 +76,7 @@ struct actor_fault {
   milliseconds delay{0};
   code error = code::shard_unavailable;
   bool kills_new_actor = false;  ///< `kill_receiver` also hits an entity that is not in memory
+  bool waits_for_days = false;   ///< see `duplicate_days_later`
 };
 
 /// The message never arrives. The sender of a command gets `deadline_exceeded` at its deadline.
@@ -85,6 +86,10 @@ actor_fault delay(const message_selector& message, milliseconds by);
 /// nothing repeats.
 actor_fault duplicate(const message_selector& message);
 actor_fault duplicate_late(const message_selector& message, milliseconds after);
+/// The copy arrives in `test_market::verify`, which lets `late_copy_days` pass before. It hits no
+/// request of a client, whose key lasts only for a day.
+actor_fault duplicate_days_later(const message_selector& message);
+inline constexpr std::chrono::days late_copy_days{3};
 /// The message arrives after the next one to the same receiver, or after half a second if there is
 /// none.
 actor_fault reorder(const message_selector& message);

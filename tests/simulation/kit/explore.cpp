@@ -16,6 +16,7 @@ const std::map<std::string, actor_fault>& faults_by_name() {
       {"delayed", delay({}, std::chrono::seconds{3})},
       {"doubled", duplicate({})},
       {"doubled_late", duplicate_late({}, until_released)},
+      {"doubled_days_later", duplicate_days_later({})},
       {"reordered", reorder({})},
       {"refused", refuse({})},
       {"killed_before",
@@ -96,6 +97,8 @@ class explorer {
     auto outcome = run(cells);
     for (const auto& cell : cells) {
       if (std::ranges::count(outcome.missed, cell) == 0) found_.hit.push_back(cell);
+      else if (cell.fault == "doubled_days_later" && of_clients_.contains(cell.message))
+        continue;  // no promise covers such a retry
       else if (cell.fault.starts_with("doubled") && of_clients_.contains(cell.message))
         found_.not_hit.push_back(cell);
       else outcome.failure += describe_cells({cell}) + " has hit nothing\n";
@@ -141,7 +144,10 @@ class explorer {
       outcome.failure = std::string{why.what()} + "\n";
     }
     try {
-      judge(market.verify(), outcome);
+      const auto before = market.cluster().skipped_time();
+      const auto report = market.verify();
+      judge(report, market.cluster().skipped_time() > before ? ledger_days_later() : ledger_,
+            outcome);
     } catch (const cluster_failure& why) {
       if (outcome.failure.empty()) outcome.failure = std::string{why.what()} + "\n";
     }
@@ -154,8 +160,18 @@ class explorer {
     return outcome;
   }
 
+  /// Deadlines move money while the days pass, so those runs need a ledger of their own.
+  std::string& ledger_days_later() {
+    if (!later_ledger_.empty() || !how_.compares_ledger) return later_ledger_;
+    test_market market{how_.market};
+    tell_(market);
+    market.skip({});
+    market.skip(late_copy_days);
+    return later_ledger_ = to_json(market.verify().ledger);
+  }
+
   /// The market is at rest, so a mismatch counts also if `verify` takes it for work in progress.
-  void judge(const verify::verification& report, story_run& outcome) {
+  void judge(const verify::verification& report, std::string& expected, story_run& outcome) const {
     for (const auto* mismatches : {&report.violations, &report.in_flight})
       for (const auto& one : *mismatches) {
         outcome.failure +=
@@ -163,10 +179,10 @@ class explorer {
         outcome.suspects.insert(one.entities.begin(), one.entities.end());
       }
     const auto ledger = to_json(report.ledger);
-    if (ledger_.empty()) ledger_ = ledger;
-    if (outcome.failure.empty() && how_.compares_ledger && ledger != ledger_)
+    if (expected.empty()) expected = ledger;
+    if (outcome.failure.empty() && how_.compares_ledger && ledger != expected)
       outcome.failure =
-          "the ledger is\n  " + ledger + "\nbut without faults it is\n  " + ledger_ + "\n";
+          "the ledger is\n  " + ledger + "\nbut without faults it is\n  " + expected + "\n";
   }
 
   const exploration& fail_with(const std::vector<explored_cell>& cells, const story_run& outcome) {
@@ -190,7 +206,8 @@ class explorer {
   const explore_options& how_;
   std::map<std::string, message_record> examples_;  ///< by their names
   std::string ledger_;                              ///< of the first run
-  std::set<std::string> of_clients_;                ///< the messages that handlers may have sent
+  std::string later_ledger_;
+  std::set<std::string> of_clients_;  ///< the messages that handlers may have sent
   exploration found_;
 };
 

@@ -116,10 +116,17 @@ void interposer::end_fault(std::size_t number) {
   busy_until_ = std::max(busy_until_, cluster_->time().now());
 }
 
-bool interposer::release_copies() {
+bool interposer::has_copy_waiting_for_days() const {
+  return std::ranges::any_of(faults_, [](const injected_fault& one) {
+    return one.fault.waits_for_days && !one.parked.empty();
+  });
+}
+
+bool interposer::release_copies(bool have_days_passed) {
   bool has_released = false;
   for (std::size_t n = 0; n < faults_.size(); ++n)
-    if (faults_[n].fault.action == fault_action::duplicate && !faults_[n].parked.empty()) {
+    if (faults_[n].fault.action == fault_action::duplicate && !faults_[n].parked.empty() &&
+        (have_days_passed || !faults_[n].fault.waits_for_days)) {
       end_fault(n);
       has_released = true;
     }

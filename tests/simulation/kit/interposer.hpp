@@ -56,7 +56,8 @@ class interposer : public request_gate, private decision_listener {
   /// The fault hits nothing more, and the messages that it holds go on.
   void end_fault(std::size_t number);
   /// Returns false if no copy of a message was waiting for its release.
-  bool release_copies();
+  bool release_copies(bool have_days_passed = false);
+  bool has_copy_waiting_for_days() const;
   /// The leader's node ends when the partition makes its nth commit from now, before any response.
   void kill_partition_leader(keys::partition_number partition, int nth_commit);
   void stall_disk(machine_number machine, storage_step step, disk_stall how);

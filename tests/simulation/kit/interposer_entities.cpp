@@ -42,7 +42,7 @@ bool interposer::suits_request(const actor_fault& fault, machine_number at,
     }
     // Deliveries, calls and timers start in the turn of an actor; the requests of clients do not.
     case fault_action::duplicate:
-      return request.mode != request_mode::command || acting_ != nullptr;
+      return (request.mode != request_mode::command && !fault.waits_for_days) || acting_ != nullptr;
     case fault_action::drop:
     case fault_action::delay:
     case fault_action::reorder:

@@ -269,6 +269,32 @@ void test_cluster::disconnect(machine_set some, machine_set others, milliseconds
   start_fault(fault_kind::partition, some, others, time);
 }
 
+void test_cluster::pass_days(int days, machine_set down) {
+  start_cluster();
+  if (days < 0) fail("days cannot pass backwards; move_clock can");
+  for (const auto machine : down.list()) stop_machine(machine);
+  interposer_.record(std::to_string(days) + " days pass");
+  cluster_->skip_time(std::chrono::days{days});
+  run_for(std::chrono::seconds{5});  // the other machines elect leaders and erase what has expired
+  for (const auto machine : down.list()) start_machine(machine);
+}
+
+simulated_backup test_cluster::back_up() {
+  run_until("no split or merge runs", [this] { return cluster_->back_up().has_value(); });
+  return cluster_->back_up().value();
+}
+
+void test_cluster::restore(const simulated_backup& backup, milliseconds downtime) {
+  interposer_.record("the market is restored");
+  if (!cluster_->restore(backup, downtime)) fail("the restored cluster does not start");
+  check_invariants();
+}
+
+void test_cluster::confirm_restore() {
+  if (!cluster_->confirm_restore()) fail("the restore is not confirmed within five minutes");
+  check_invariants();
+}
+
 void test_cluster::end_faults() {
   start_cluster();
   interposer_.remove_pending();

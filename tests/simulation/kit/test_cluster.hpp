@@ -147,6 +147,15 @@ class test_cluster {
   void replace_machine(machine_number which);
   /// No messages pass between the two sets of machines, in either direction.
   void disconnect(machine_set some, machine_set others, milliseconds time);
+  /// These machines are down while the time passes for everybody. They start again after it.
+  void pass_days(int days, machine_set down = {});
+  /// Takes a backup of all that is committed. It serves the next restore only.
+  simulated_backup back_up();
+  /// Loses all machines, and starts a copy from the backup, `downtime` later. The sandboxes are
+  /// turned back with it, unless `cluster().use_outside_providers()` has replaced them.
+  void restore(const simulated_backup& backup, milliseconds downtime = {});
+  /// Lets the copy replace the original, and waits until it agrees with the outside providers.
+  void confirm_restore();
   /// Ends all faults, releases the held messages, and starts all machines.
   void end_faults();
 

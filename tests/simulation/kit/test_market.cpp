@@ -180,7 +180,7 @@ void test_market::come_to_rest() {
   if (faults().is_blocking()) run_for(1s);
 }
 
-/// A late copy arrives first, because no real one outlives the idempotency record of its original.
+/// A late copy arrives first, because a client's key lasts only for a day.
 void test_market::skip(milliseconds time) {
   if (time < 0s) fail("skip cannot go back; move_clock can");
   if (faults().release_copies()) come_to_rest();
@@ -191,14 +191,19 @@ void test_market::skip(milliseconds time) {
                          .receiver = "clock",
                          .type = "skip",
                          .outcome = std::to_string(time / 1s) + " s"});
-  for (machine_number machine = 1; machine <= cluster().machines(); ++machine)
-    cluster().at(machine).clock->jump(time);
+  cluster().skip_time(time);
   run_for(1s);
   come_to_rest();
 }
 
 verify::verification test_market::verify() {
   skip({});
+  if (faults().has_copy_waiting_for_days()) {
+    skip(late_copy_days);
+    run_for(3s);  // until the records are erased
+    faults().release_copies(true);
+    skip({});
+  }
   verify::recording_verifier reader{cluster().partition_count(), cluster().now_at(1)};
   while (const auto* range = reader.next_scan())
     reader.add_page(list({.index = range->index,

@@ -73,7 +73,7 @@ TEST_CASE("a seed generates the same faults in every build") {
     hash.add(to_text(options));
     for (const auto& one : draw_faults(options)) hash.add(to_text(one));
   }
-  CHECK(hash.value() == 0xa10ad50fc572d879);
+  CHECK(hash.value() == 0x8edf7f9942dbf1ec);
 }
 
 TEST_CASE("every generated schedule and every part of it is survivable and ends in time") {
@@ -146,7 +146,7 @@ TEST_CASE("every fault kind, machine count and option is generated") {
   CHECK(kinds.size() == fault_kinds);
   CHECK(machines == std::set<std::uint32_t>{1, 3, 5});
   CHECK(chosen.size() == 3);
-  CHECK(limits.size() == 2);
+  CHECK(limits.size() == 3);
   for (const auto count : on) {
     CHECK(count > 110);
     CHECK(count < 190);

@@ -132,7 +132,7 @@ TEST_CASE("a seed's trace is the same in every process and build") {
   trace here;
   run_toy(one.options, one.faults, here);
   CHECK(run_in_child(toy, one, 60).hash == here.hash());
-  CHECK(here.hash() == 0xc32d3f5d6bd04d98);
+  CHECK(here.hash() == 0x834e82a867b82a46);
 }
 
 TEST_CASE("showing a seed prints its options, faults, hash and, if requested, its trace") {

@@ -80,6 +80,7 @@ class soaked_market {
     for (machine_number n = 1; n <= all.machines(); ++n)
       if (all.is_up(n))
         out["entities_bytes"] += all.at(n).running->actors().metrics().entities_loaded_bytes;
+    all.logs().drop_history();
     auto& first = all.at(1);
     REQUIRE(first.generation == 1);
     for (const std::string store : {"log", "state"}) {

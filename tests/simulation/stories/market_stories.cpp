@@ -483,6 +483,18 @@ void members(small_shop& s) {
   moderator.get("/v1/admin/member-invitations").expect("/data/0/uses", 1);
 }
 
+void staff_invitation(small_shop& s) {
+  auto owner = s.hire("owner", "administrator");
+  auto invited = s.market.sign_up("carla");
+  const json terms{{"email", "carla@example.org"}, {"role", "support"}};
+  const auto url = owner.post("/v1/admin/staff-invitations", terms).at("/url");
+  // A retry that overtakes the role's delivery finds the invitation used.
+  invited.finish(invited.start(http_method::post, "/v1/staff-invitations/accept",
+                               {{"token", url.substr(url.find('#') + 1)}}));
+  s.market.skip({});
+  owner.get("/v1/admin/users/" + invited.id).expect("/roles", json::array({"support"}));
+}
+
 void member_alerts(small_shop& s) {
   s.buyer.put("/v1/me/wishlist/" + s.listing, {{"alert", json::object()}});
   s.buyer.post("/v1/me/saved-searches", {{"q", "lamp"}});
@@ -602,6 +614,7 @@ const std::vector<market_story>& market_stories() {
       {"extras", stories::paid_extras},
       {"listing_fee", stories::listing_fee},
       {"members", stories::members},
+      {"staff_invitation", stories::staff_invitation},
   };
   return all;
 }

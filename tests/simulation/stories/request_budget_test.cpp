@@ -59,12 +59,13 @@ struct live_market : test_market {
     return added;
   }
   /// The mean of ten runs hides the controller's reads, and the heartbeats before a sleep.
-  std::int64_t total_of(auto which, const std::function<void()>& action) {
+  /// With a `scale` of 10 it is counted in tenths, because rounding would use up a margin of 5 %.
+  std::int64_t total_of(auto which, const std::function<void()>& action, int scale = 1) {
     constexpr int runs = 10;
     const auto added = added_by(which, [&] {
       for (int run = 0; run < runs; ++run) action();
     });
-    return (std::reduce(added.begin(), added.end()) + runs / 2) / runs;
+    return (std::reduce(added.begin(), added.end()) * scale + runs / 2) / runs;
   }
 };
 
@@ -148,7 +149,7 @@ std::map<std::string, work_counts> count_work(bool has_safeguards) {
     market.run_for(35s);  // the reports of the earlier actions to the room lists are done
     return work_counts{{"decisions", of(&runtime_metrics::commits)},
                        {"log entries", of(&runtime_metrics::batches)},
-                       {"row writes", of(&runtime_metrics::batch_rows)},
+                       {"row writes", market.total_of(&runtime_metrics::batch_rows, action, 10)},
                        {"row bytes", of(&runtime_metrics::batch_row_bytes)},
                        {"queries", of(&runtime_metrics::reads)},
                        {"proofs", of(&runtime_metrics::proofs)},

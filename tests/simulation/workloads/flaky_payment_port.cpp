@@ -23,20 +23,22 @@ flaky_payment_port::behaviour flaky_payment_port::draw() {
   return behaviour::normal;
 }
 
-void flaky_payment_port::perform(const std::string& key, const std::string& request,
-                                 steady_instant deadline, callback done) {
+void flaky_payment_port::pass_on(decltype(&external_port::perform) attempt, const std::string& key,
+                                 const std::string& request, steady_instant deadline,
+                                 callback done) {
   switch (draw()) {
-    case behaviour::normal: return inner_->perform(key, request, deadline, std::move(done));
+    case behaviour::normal:
+      return std::invoke(attempt, inner_, key, request, deadline, std::move(done));
     case behaviour::fails_before: return respond_later(std::move(done), failure());
     case behaviour::fails_after:
-      return inner_->perform(key, request, deadline,
-                             [done = std::move(done)](result<std::string>) { done(failure()); });
+      return std::invoke(attempt, inner_, key, request, deadline,
+                         [done = std::move(done)](result<std::string>) { done(failure()); });
     case behaviour::late:
-      return inner_->perform(key, request, deadline,
-                             [this, alive = std::weak_ptr(late_),
-                              done = std::move(done)](result<std::string> outcome) {
-                               if (alive.lock()) respond_later(done, std::move(outcome));
-                             });
+      return std::invoke(attempt, inner_, key, request, deadline,
+                         [this, alive = std::weak_ptr(late_),
+                          done = std::move(done)](result<std::string> outcome) {
+                           if (alive.lock()) respond_later(done, std::move(outcome));
+                         });
   }
 }
 

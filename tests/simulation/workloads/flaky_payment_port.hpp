@@ -17,7 +17,13 @@ class flaky_payment_port final : public external_port {
   flaky_payment_port(std::unique_ptr<external_port> inner, timeline& time, random_stream random);
 
   void perform(const std::string& key, const std::string& request, steady_instant deadline,
-               callback done) override;
+               callback done) override {
+    pass_on(&external_port::perform, key, request, deadline, std::move(done));
+  }
+  void repeat(const std::string& key, const std::string& request, steady_instant deadline,
+              callback done) override {
+    pass_on(&external_port::repeat, key, request, deadline, std::move(done));
+  }
   std::optional<request_envelope> as_entity_request(const std::string& key,
                                                     const std::string& request) override {
     return random_.below(4) == 0 ? inner_->as_entity_request(key, request) : std::nullopt;
@@ -26,6 +32,8 @@ class flaky_payment_port final : public external_port {
  private:
   enum class behaviour : std::uint8_t { normal, late, fails_before, fails_after };
   behaviour draw();
+  void pass_on(decltype(&external_port::perform) attempt, const std::string& key,
+               const std::string& request, steady_instant deadline, callback done);
   void respond_later(callback done, result<std::string> outcome);
 
   /// Late responses. They are dropped together with the port.

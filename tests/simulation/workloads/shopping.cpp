@@ -229,7 +229,8 @@ void shopping::start(const shopper& who) {
   const checkout_id id{who->buyer.slot, derive_ulid("checkout", key)};
   purchases_.push_back({.buyer = who->buyer, .id = id, .seen = {}, .complete = {}, .last = {}});
   if (at_once_.below(100) < plan_.at_once_percent) return buy_at_once(who, key);
-  send(command_of<checkout::command>(id, who->buyer, checkout::start{who->cart, who->lines}, key),
+  const checkout::start wanted{.cart = who->cart, .lines = who->lines, .terms = patient_terms()};
+  send(command_of<checkout::command>(id, who->buyer, wanted, key),
        [this, who](const client_response& response) {
          record_response(who->number, response);
          if (!response) return schedule_next(who->client);
@@ -247,11 +248,12 @@ void shopping::buy_at_once(const shopper& who, const std::string& key) {
   money total{has_seen_other_total ? 1 : 0, euro};
   for (const auto& line : who->lines)
     total.amount += line.quantity * line.listing.unit_price.amount;
-  const checkout::start wanted{.cart = who->cart,
-                               .lines = who->lines,
-                               .complete = checkout::completion{.payment_method = draw_method(who),
-                                                                .reservation_ms = who->hold,
-                                                                .expected_total = total}};
+  checkout::start wanted{.cart = who->cart,
+                         .lines = who->lines,
+                         .complete = checkout::completion{.payment_method = draw_method(who),
+                                                          .reservation_ms = who->hold,
+                                                          .expected_total = total}};
+  wanted.terms = patient_terms();
   send(
       command_of<checkout::command>(purchases_[who->number].id, who->buyer, wanted, key),
       [this, who, has_seen_other_total](const client_response& response) {
@@ -416,7 +418,10 @@ bool is_expected_refusal(code why) {
 void shopping::record_response(std::size_t number, const client_response& response) {
   if (!response) return;
   if (!*response) {
-    if (!is_expected_refusal(response->problem().code))
+    // An open checkout is deleted after some weeks.
+    const bool is_deleted =
+        refused_with(response, code::not_found) && cluster_.skipped_time() > milliseconds{0};
+    if (!is_deleted && !is_expected_refusal(response->problem().code))
       report_violation("A1", "a purchase was " + describe_outcome(response));
     return;
   }

@@ -16,6 +16,9 @@
 
 namespace resalehub::simulation {
 
+/// No order is cancelled and restocked, however many days pass in a run.
+inline order::terms patient_terms() { return {.ship_ms = std::chrono::days{3650}}; }
+
 /// Decides how sellers and buyers act. The percentages apply to each step of a purchase.
 struct shop_plan {
   client_workload::settings how;

@@ -68,7 +68,7 @@ void shopping::check() {
   auto left = std::max(end - cluster_.time().now(), cancel_limit_ns);
   // With small limits, a partition makes four calls at a time. A capture then waits behind calls
   // that the provider answers late or never, each for up to ten seconds.
-  if (cluster_.options().limits == size_limits::small) left += 120 * second_ns;
+  if (cluster_.options().limits != size_limits::ordinary) left += 120 * second_ns;
   check_eventually("L4", left, [this] { return describe_unfinished(); });
   if (cluster_.first_violation()) return;
   cluster_.run_for(2 * second_ns);  // until lists show the last changes
@@ -92,7 +92,9 @@ bool shopping::read_purchase(purchase& one) {
   const auto response =
       response_of(any_machine(), query_of<checkout::query>(one.id, one.buyer, checkout::read{}));
   if (refused_with(response, code::not_found)) {
-    if (one.started) report_violation("O10", to_text(one.id) + " was started, but does not exist");
+    const bool may_be_deleted = !one.complete && cluster_.skipped_time() > milliseconds{0};
+    if (one.started && !may_be_deleted)
+      report_violation("O10", to_text(one.id) + " was started, but does not exist");
     one.last.emplace().status = checkout::phase::absent;
     return true;
   }
@@ -107,7 +109,7 @@ bool shopping::read_purchase(purchase& one) {
 
 std::string shopping::describe_unfinished() {
   const bool clocks_fail = cluster_.options().has(fault_class::clocks);
-  const instant now{run_began_unix_ms + cluster_.time().now() / millisecond_ns};
+  const auto now = cluster_.true_time();
   std::string found;
   for (auto& one : purchases_) {
     if (cluster_.first_violation()) return found;

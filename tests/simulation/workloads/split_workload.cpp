@@ -191,9 +191,9 @@ class split_workload final : public client_workload {
 
   /// "values" is the index of the simulator's registers, which no workload lists.
   static bool may_stay(std::string_view index) {
-    return std::ranges::any_of(
-        std::array{"feed", "audit/", "figures", "erasure_marker", "slot_ownership", "values"},
-        [&](const char* start) { return index.starts_with(start); });
+    return std::ranges::any_of(std::array{"feed", "audit/", "figures", "erasure_marker",
+                                          "slot_ownership", "delivery_marks", "values"},
+                               [&](const char* start) { return index.starts_with(start); });
   }
 
   const virtual_ns faults_start_, faults_end_;

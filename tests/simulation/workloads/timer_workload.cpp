@@ -131,10 +131,12 @@ class timer_workload final : public client_workload {
   }
 
   /// In the real time of the run, which all clocks show after the faults.
-  instant faults_ended_at() const { return {run_began_unix_ms + stopped_at() / millisecond_ns}; }
+  instant faults_ended_at() const {
+    return instant{run_began_unix_ms + stopped_at() / millisecond_ns} + cluster_.skipped_time();
+  }
   /// True for an alarm that was set while the leader's clock was far ahead: it is still due.
   bool may_still_wait(const setting& one) const {
-    const instant now{run_began_unix_ms + cluster_.time().now() / millisecond_ns};
+    const auto now = cluster_.true_time();
     return clocks_fail_ && one.due + late_max >= now;
   }
 

@@ -53,6 +53,7 @@ std::unique_ptr<workload> make_resizing_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_straggler_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bad_disk_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_outage_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_restore_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_watcher_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_wish_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_takeover_workload(simulated_cluster& cluster);
@@ -64,19 +65,14 @@ struct workload_row {
   std::string_view name;
   std::unique_ptr<workload> (*make)(simulated_cluster& cluster);
 };
-/// No seed draws the first rows: `--splits` and `--resizing` add some, `--workloads` the others.
-inline constexpr std::size_t undrawn_workloads = 24;
+/// A seed can draw each of them (workload_mix.hpp). Their checks run in this order.
 inline constexpr std::array workload_rows{
     workload_row{"splits", make_split_workload},
     workload_row{"resizing", make_resizing_workload},
     workload_row{"watchers", make_watcher_workload},
     workload_row{"deadlines", make_deadline_workload},
-    workload_row{"fees", make_fee_workload},
     workload_row{"fields", make_field_search_workload},
     workload_row{"search_aids", make_search_aids_workload},
-    workload_row{"bundles", make_bundle_workload},
-    workload_row{"labels", make_label_workload},
-    workload_row{"tricks", make_trick_workload},
     workload_row{"evidence", make_evidence_workload},
     workload_row{"notices", make_notice_workload},
     workload_row{"stragglers", make_straggler_workload},
@@ -84,13 +80,9 @@ inline constexpr std::array workload_rows{
     workload_row{"outages", make_outage_workload},
     workload_row{"totals", make_totals_workload},
     workload_row{"old_totals", make_totals_workload},
-    workload_row{"seller_report", make_seller_report_workload},
-    workload_row{"invoices", make_invoice_workload},
     workload_row{"imports", make_import_workload},
     workload_row{"troubles", make_trouble_workload},
-    workload_row{"extras", make_extras_workload},
     workload_row{"members", make_member_workload},
-    workload_row{"auctions", make_auction_workload},
     workload_row{"registers", make_register_workload},
     workload_row{"emails", make_email_workload},
     workload_row{"outbox", make_outbox_workload},
@@ -119,6 +111,15 @@ inline constexpr std::array workload_rows{
     workload_row{"bargains", make_bargain_workload},
     workload_row{"histories", make_history_workload},
     workload_row{"pictures", make_picture_workload},
+    workload_row{"bundles", make_bundle_workload},
+    workload_row{"auctions", make_auction_workload},
+    workload_row{"fees", make_fee_workload},
+    workload_row{"labels", make_label_workload},
+    workload_row{"tricks", make_trick_workload},
+    workload_row{"extras", make_extras_workload},
+    workload_row{"seller_report", make_seller_report_workload},
+    workload_row{"invoices", make_invoice_workload},
+    workload_row{"restores", make_restore_workload},
 };
 
 }  // namespace resalehub::simulation

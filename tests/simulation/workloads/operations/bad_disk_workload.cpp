@@ -44,7 +44,7 @@ class bad_disk_workload final : public client_workload {
     auto& of = cluster_.at(machine_);
     // A leader could pass the row on in a snapshot, which would make it the majority's.
     if (!cluster_.is_up(machine_) || cluster_.machines() > 3 ||
-        cluster_.options().limits == size_limits::small ||
+        cluster_.options().limits != size_limits::ordinary ||
         of.running->state().applied(0).index == 0)
       return;
     write_list row;

@@ -1,4 +1,4 @@
-// The workload "outages": all machines are off for a week by their records, once, beside the faults
+// The workload "outages": all machines are off for a week, once, beside the faults
 // of the seed. Invariant T3: every node ends with exactly that outage, and no node is free to fire
 // timers before it knows of it.
 
@@ -19,8 +19,8 @@ class outage_workload final : public client_workload {
     cluster_.time().after(
         random_.between(500, cluster_.options().fault_phase_ms) * millisecond_ns, [this] {
           for (const auto number : machines_) cluster_.crash(cluster_.at(number));
+          cluster_.skip_time(outage_length);
           for (const auto number : machines_) {
-            cluster_.at(number).persisted.clock.value().agreed.unix_ms -= outage_length.count();
             cluster_.time().after(random_.between(0, 3000) * millisecond_ns,
                                   [this, number] { cluster_.start(cluster_.at(number)); });
           }
