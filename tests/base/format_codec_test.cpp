@@ -42,7 +42,7 @@ TEST_CASE("a field of a later data format changes the packed bytes only if it is
   const terms with_fee{3, 0};
   CHECK(unpack_trusted<terms>(packed(with_fee)) == with_fee);
   CHECK_FALSE(with_fee == terms{3});
-  CHECK(to_json(terms{3}) == R"({"days":3,"fee":null})");
+  CHECK(to_json(terms{3}) == R"({"days":3})");
   CHECK(from_json<terms>(R"({"days":3,"fee":0})").value() == with_fee);
   CHECK(from_json<terms>(R"({"days":3})").value() == terms{3});
 }
