@@ -9,7 +9,7 @@ import re
 import subprocess
 
 import pytest
-from stripe import WebhookSignature
+from stripe import TransferReversal, WebhookSignature
 
 from harness.books import verify
 from harness.codes import add_app
@@ -717,6 +717,10 @@ def test_stripe_mock_accepts_every_request(ask_stripe_mock, stripe, seller, buye
             check_v2_parameters(module, name, request.json)
         if request.path.startswith("/v2/"):
             continue
+        if request.form.get("expand[1]") == "data.source.transfer":
+            # Every source in stripe-mock is an application fee, which has no transfer to expand.
+            assert "Transfer" in str(TransferReversal.__annotations__["transfer"])
+            request.target = request.target.replace("data.source.transfer", "data.source")
         status, body = ask_stripe_mock(request)
         assert status == 200, (request, body)
         if "object" in (request.response or {}):
