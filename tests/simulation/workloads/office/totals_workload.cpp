@@ -14,6 +14,7 @@
 #include "actors/trade/order/order.hpp"
 #include "base/encoding/json.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
+#include "tests/simulation/workloads/register_entity.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 #include "tests/support/market_facts.hpp"
 
@@ -163,11 +164,13 @@ class totals_workload final : public client_workload {
   }
 
   /// Reports a violation at once. Returns a mismatch that time may resolve, or an empty text. Other
-  /// workloads imitate entities, so only the invariants of totals and rows apply to all.
+  /// workloads imitate entities, so only the invariants of totals and rows apply to all. Registers
+  /// with equal values share an index row, so they are left out.
   std::string judge(const verify::verification& found) {
     const auto is_ours = [](const verify::mismatch& one) {
       return one.invariant == verify::invariant::totals_counted ||
-             one.invariant == verify::invariant::projections_current;
+             (one.invariant == verify::invariant::projections_current &&
+              !registers::register_id::has_same_kind(one.entities.at(0)));
     };
     for (const auto& one : found.violations)
       if (is_ours(one)) report_violation("totals", to_json(one));
