@@ -30,6 +30,7 @@
 #include "actors/membership/member_invitation.hpp"
 #include "actors/money/books.hpp"
 #include "actors/money/payout_account.hpp"
+#include "actors/money/reconciliation.hpp"
 #include "actors/promotion/campaign.hpp"
 #include "actors/sandbox/sandbox_carrier.hpp"
 #include "actors/shipping/shipment.hpp"
@@ -159,6 +160,16 @@ void use_a_member_invitation() {
     const auto key = std::to_string(n);
     club.send<invitation::command>(id, gateway_caller,
                                    invitation::redeem{{author.slot, derive_ulid(key)}}, key);
+  }
+}
+
+void reconcile_restores() {
+  marketplace_fixture restored{{}, reload_checking_kind};
+  const reconciliation::controller_address controller{0, derive_ulid("controller")};
+  for (int n = 0; n < 12; ++n) {
+    const instant at{1'700'000'000'000 + n};
+    restored.send<reconciliation::command>(reconciliation::derive_id(at), controller,
+                                           reconciliation::start{at, at, {true, true}}, "start");
   }
 }
 
@@ -478,6 +489,7 @@ TEST_CASE("an evicted entity of any kind reloads identically") {
   decisions_checked.clear();
   buy_passes();
   use_a_member_invitation();
+  reconcile_restores();
   for (std::uint64_t seed = 1; seed <= 12; ++seed) {
     random_marketplace market{seed};
     for (int n = 0; n < 150; ++n) market.send_random_command();
