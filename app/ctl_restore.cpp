@@ -26,18 +26,16 @@ constexpr const char* reconciling_advice =
 
 std::string advice_for_finding(finding_kind kind) {
   if (kind == finding_kind::charge_without_order)
-    return "These buyers have paid for orders that are lost. Ask whether they have got their "
-           "goods, "
-           "then run: resalehub ctl restore --refund ID, or --keep ID";
+    return "These buyers have paid for orders that are lost. Keep a charge only if the goods "
+           "were sent and not paid again. Run: resalehub ctl restore --refund ID, or --keep ID";
   if (kind == finding_kind::label_without_shipment)
     return "These labels were bought after the backup. Ask each seller to order the label again "
            "before the order's deadline, which buys no second one. Void a label whose order is "
            "lost.";
   if (kind == finding_kind::seller_overpaid)
     return "These sellers were paid for sales that are lost or not completed here. Ask them to "
-           "mark "
-           "sent orders as shipped again, or those are refunded. Write off the sales whose charges "
-           "you keep.";
+           "mark sent orders as shipped again at once, or those can be cancelled and refunded. If "
+           "you keep a charge, you owe its seller their part.";
   return "These could not be compared. Check them at the provider.";
 }
 
@@ -132,8 +130,9 @@ result<std::string> settle_lost_order(const ctl_options& options, admin_client& 
   if (options.json) return json;
   return payment + (is_refund
                         ? " is being refunded"
-                        : " is booked as the market's income. Pay the seller's part yourself, "
-                          "or write it off from the seller's debt.");
+                        : " is booked as the market's income. You owe the seller their part, even "
+                          "if it was paid out before the restore. Write off what /staff/debts "
+                          "shows of it, and pay the rest yourself.");
 }
 
 /// A node of the previous version has no details and no findings.
