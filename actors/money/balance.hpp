@@ -149,8 +149,8 @@ struct correct_claim {
   static constexpr std::uint32_t since_format = 9;
 };
 /// Sent after a restore, for a payout that the provider has. Claims the amount and creates the
-/// payout, unless it exists. The reply is the seller's debt afterwards. Refused with not_found if
-/// the id is none of this balance's, up to the next `lost_payouts_max`.
+/// payout, unless it exists. The reply is the seller's debt afterwards, ignoring pending earnings.
+/// Refused with not_found if the id is none of this balance's, up to the next `lost_payouts_max`.
 struct adopt_payout {
   payout_id id;
   money amount;

@@ -126,7 +126,7 @@ struct division {
 RESALEHUB_DESCRIBE(division, reference, concerned, parts)
 
 BOOST_DEFINE_ENUM_CLASS(warning_phase, open, ended)
-/// What a person has decided about a payment whose orders a restore has lost.
+/// The operator's decision about a payment whose orders were lost in a restore.
 BOOST_DEFINE_ENUM_CLASS(lost_order_choice, undecided, refund, keep)
 
 struct state {
@@ -415,7 +415,7 @@ struct contested_orders {
 };
 RESALEHUB_DESCRIBE(contested_orders, reference, orders)
 
-/// What the provider's reports have changed since a restore.
+/// The reply to `reconcile`: the amounts booked from the provider's reports since the restore.
 struct reconciled {
   user_id buyer;
   std::int64_t captured = 0;

@@ -152,7 +152,7 @@ std::optional<problem> parse_json_body(request_context& context) {
 }
 
 /// The id covers the whole request, so another request under a used key runs as a new one. A key
-/// is ignored if it is malformed, or comes from a visitor: visitors cannot be told apart.
+/// is ignored if it is malformed, or if the caller is not signed in, as keys belong to accounts.
 void read_optional_key(request_context& context) {
   const auto& row = context.row;
   const auto& request = context.request;

@@ -48,8 +48,8 @@ enum class fault_kind : std::uint8_t {
   actor_kill,   ///< an actor is killed [one of them]
   actor_throw,  ///< an actor's handler throws [one of them]
   actor_stall,  ///< an actor handles no messages until the end [one of them]
-  /// Days pass for everybody, while `machines` are cut off from `others`, or down if there are no
-  /// others [days]
+  /// All clocks advance by days. Meanwhile `machines` are cut off from `others`, or stopped if
+  /// `others` is empty [days]
   days_pass,
   // No seed draws these faults of disks; the workload "bad_disk" schedules them.
   rolled_back_disk,  ///< at the end the process dies, and gets the disk of the fault's start back

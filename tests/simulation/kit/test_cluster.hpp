@@ -147,7 +147,7 @@ class test_cluster {
   void replace_machine(machine_number which);
   /// No messages pass between the two sets of machines, in either direction.
   void disconnect(machine_set some, machine_set others, milliseconds time);
-  /// These machines are down while the time passes for everybody. They start again after it.
+  /// Stops the machines in `down`, advances all clocks by `days`, and restarts those machines.
   void pass_days(int days, machine_set down = {});
   /// Takes a backup of all that is committed. It serves the next restore only.
   simulated_backup back_up();
