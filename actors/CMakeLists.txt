@@ -230,6 +230,7 @@ add_library(resalehub_actors STATIC
   money/payment.cpp
   money/payment_books.cpp
   money/payment_flow.cpp
+  money/payment_restore.cpp
   money/payout.cpp
   money/payout_account.cpp
   money/provider_event.cpp
@@ -264,6 +265,7 @@ add_library(resalehub_actors STATIC
   trade/order/order_events.cpp
   trade/order/order_labels.cpp
   trade/order/order_refunds.cpp
+  trade/order/order_restore.cpp
   trade/order/order_returns.cpp
   trade/order/order_shares.cpp
   trade/order/order_table.cpp

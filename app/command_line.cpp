@@ -338,13 +338,18 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
       "Replace the original, which stops, and book what the providers did since the backup.");
   restore->add_flag("--release", set.release,
                     "Let money move although a provider does not answer.");
+  const auto names_payment = [](const std::string& id) -> std::string {
+    return id.empty() ? "needs the id of a payment" : "";
+  };
   auto* refund =
       restore->add_option("--refund", set.refunded_payment, "Refund a charge whose order is lost.")
           ->type_name("PAYMENT")
+          ->check(names_payment)
           ->excludes(confirm);
   restore
       ->add_option("--keep", set.kept_payment, "Keep such a charge, because its goods were sent.")
       ->type_name("PAYMENT")
+      ->check(names_payment)
       ->excludes(confirm, refund);
   auto* keep = add("keep", "Cancel the drain of a node.", ctl_action::keep);
   auto* remove =

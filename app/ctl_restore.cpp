@@ -33,9 +33,12 @@ std::string advice_for_finding(finding_kind kind) {
            "before the order's deadline, which buys no second one. Void a label whose order is "
            "lost.";
   if (kind == finding_kind::seller_overpaid)
-    return "These sellers were paid for sales that are lost or not completed here. Ask them to "
-           "mark sent orders as shipped again at once, or those can be cancelled and refunded. If "
-           "you keep a charge, you owe its seller their part.";
+    return "These sellers were paid for sales that are lost or not completed here. The debt ends "
+           "when you keep those charges, and when those orders are completed again.";
+  if (kind == finding_kind::refund_merged)
+    return "These refunds were made after the backup. A refund that was asked of the restored "
+           "market has counted as their repetition. If it was meant in addition, have the seller "
+           "refund the rest.";
   return "These could not be compared. Check them at the provider.";
 }
 
@@ -45,7 +48,19 @@ text_row describe_finding(const restore_finding& one) {
   if (one.email) person += ' ' + *one.email;
   return {found.subject_id ? to_text(*found.subject_id) : "",
           found.amount ? to_text(*found.amount) : "", person, found.provider_ref,
-          one.needs_person ? found.detail : std::string{name_of(found.kind)}};
+          needs_person(found.kind) ? found.detail : std::string{name_of(found.kind)}};
+}
+
+void add_open_finding(const restore_finding& one, std::vector<text_row>& rows) {
+  rows.push_back(describe_finding(one));
+  for (std::size_t n = 0; n < one.seller_emails.size(); ++n) {
+    const auto& sale = one.found.sales.at(n);
+    const auto& email = one.seller_emails[n];
+    rows.push_back({"  order " + order_number_of(sale.order),
+                    to_text(money{sale.earning, one.found.amount.value().currency}),
+                    to_text(sale.seller) + ' ' + email, "",
+                    email.empty() ? "The seller's account is lost." : "The seller earns this."});
+  }
 }
 
 result<std::string> describe_findings(admin_client& cluster) {
@@ -53,7 +68,7 @@ result<std::string> describe_findings(admin_client& cluster) {
   std::vector<text_row> booked;
   std::map<finding_kind, std::vector<text_row>> open;
   for (const auto& one : all)
-    if (one.needs_person) open[one.found.kind].push_back(describe_finding(one));
+    if (one.needs_person) add_open_finding(one, open[one.found.kind]);
     else if (one.found.kind != finding_kind::seller_overpaid)
       booked.push_back(describe_finding(one));
   const text_row head{"ID", "AMOUNT", "PERSON", "AT THE PROVIDER", "NOTE"};
@@ -124,15 +139,19 @@ result<std::string> settle_lost_order(const ctl_options& options, admin_client& 
   const auto& payment = is_refund ? options.refunded_payment : options.kept_payment;
   if (!id_from_text<payment_id>(payment))
     return problem{code::not_found, payment + " is no id of a payment. Those start with pay_."};
+  TRY(status, cluster.read_restore());
+  if (status.value.is_copy == true)
+    return problem{code::invalid_transition,
+                   "A copy does not know the lost charges yet. Confirm the restore first."};
   TRY(json,
       cluster.post("/admin/payments/" + payment + (is_refund ? "/refund" : "/keep") + "-lost-order",
                    "{}", "application/json"));
   if (options.json) return json;
-  return payment + (is_refund
-                        ? " is being refunded"
-                        : " is booked as the market's income. You owe the seller their part, even "
-                          "if it was paid out before the restore. Write off what /staff/debts "
-                          "shows of it, and pay the rest yourself.");
+  return payment +
+         (is_refund
+              ? " is refunded as soon as no chargeback is open."
+              : " is kept. Its listed sellers get their earnings as soon as no chargeback is open. "
+                "The items are on sale again, so ask the sellers to lower their stock.");
 }
 
 /// A node of the previous version has no details and no findings.

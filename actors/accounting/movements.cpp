@@ -35,6 +35,7 @@ movement movement_of(const ledger::transaction& posted, bool names_buyer_fee) {
   }
   using enum ledger::reason;
   if (posted.reason == advertising) one.kind = movement_kind::advertising;
+  if (posted.reason == lost_sale) one.kind = movement_kind::lost_sale;
   if (posted.reason == claim) one.kind = movement_kind::payout;
   if (posted.reason == release) one.kind = movement_kind::payout_returned;
   if (extra_id::has_same_kind(posted.source)) {

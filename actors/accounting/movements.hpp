@@ -21,10 +21,11 @@ enum class movement_kind {
   payout,
   payout_returned,
   write_off,
-  extra,  ///< also its refund
+  extra,      ///< also its refund
+  lost_sale,  ///< the earning of an order that a restore has lost
 };
 BOOST_DESCRIBE_ENUM(movement_kind, sale, refund, refund_reversed, postage, advertising, payout,
-                    payout_returned, write_off, extra)
+                    payout_returned, write_off, extra, lost_sale)
 
 /// One transaction; for advertising, the clicks of one campaign on one day. Amounts are minor
 /// units.

@@ -1,6 +1,7 @@
 #include "actors/modules/module.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/money/payment_books.hpp"
+#include "actors/money/payment_restore.hpp"
 #include "actors/money/payout.hpp"
 #include "actors/ports/payout.hpp"
 #include "actors/verify/state_checks.hpp"
@@ -49,6 +50,11 @@ void add_payment(comparisons& sums, const payment_id& id, const payment::state& 
   const auto totals = payment::totals_of(s);
   const auto unit = s.details.amount.currency.text();
   sums.add_claim({id, topic::posted_at_provider, unit}, totals.at_provider());
+  if (s.lost_orders) {
+    std::int64_t earnings = 0;
+    for (const auto& [seller, earning] : payment::earnings_of_lost_sales(s)) earnings += earning;
+    sums.add_claim({id, topic::earning_in_payouts}, earnings);
+  }
   if (s.phase != payment::phase::captured) {
     if (totals.captured == 0 ||
         (s.lost_orders && !has_lost_orders(s, payment::lost_order_choice::refund)))

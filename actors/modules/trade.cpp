@@ -124,6 +124,7 @@ constexpr notification_rule trade_notifications[] = {
     {"order.cancelled", audience::counterparty, "orders", "/orders/{id}"},
     {"order.refund_requested", audience::seller, "payments", "/orders/{id}"},
     {"order.refund_delayed", audience::everybody, "payments", "/orders/{id}"},
+    {"order.restored", audience::everybody, "payments", "/orders/{id}"},
     {"order.cancelled_label_used", audience::seller, "payments", "/orders/{id}"},
     {"order.refunded_by_provider", audience::seller, "payments", "/orders/{id}"},
     {"order.refund_reversed", audience::seller, "payments", "/orders/{id}"},

@@ -321,7 +321,7 @@ result<decision<event>> handle(const state& s, const write_off& c, const context
   auto d = add_to_next_payout(s, ctx.self, written_off{.seller = seller, .amount = c.amount},
                               c.amount, ctx);
   d.reply.content = reply_view{};
-  ledger::post_write_off(d.effects, ctx, seller, c.amount);
+  ledger::post_seller_credit(d.effects, ctx, ledger::reason::write_off, seller, c.amount);
   return with_debt_row(s, debt.currency, std::move(d), ctx);
 }
 
@@ -413,6 +413,15 @@ result<decision<event>> handle(state s, const adopt_payout& c, const context& ct
   // Pending earnings do not cover this debt: their orders may be cancelled as never shipped.
   d.reply.content = reply_value{std::max<std::int64_t>(-find_or_add(s, unit).sums.available, 0)};
   return d;
+}
+
+result<decision<event>> handle(const state& s, const book_lost_sale& c, const context& ctx) {
+  const booked e{.currency = c.change.currency, .change = {.available = c.change.amount}};
+  auto d = add_to_next_payout(s, ctx.caller, e, c.change, ctx);
+  d.reply = empty_reply();
+  ledger::post_seller_credit(d.effects, ctx, ledger::reason::lost_sale, seller_of(ctx.self),
+                             c.change);
+  return with_debt_row(s, e.currency, std::move(d), ctx);
 }
 
 result<decision<event>> handle(const state& s, const charge_postage& c, const context& ctx) {
@@ -526,6 +535,7 @@ RESALEHUB_SENDERS(sent<book, count_sale>{sent_by::entity<earning_id>},
                   sent<reopen, add_leftovers, confirm_payout, correct_claim>{
                       sent_by::entity<payout_id>},
                   sent<adopt_payout>{sent_by::entity<reconciliation_id>},
+                  sent<book_lost_sale>{sent_by::entity<payment_id>},
                   sent<rate_years>{sent_by::entity<seller_report::seller_report_id>},
                   sent<tax_hold>{sent_by::entity<tax_record::tax_record_id>},
                   sent<write_off>{sent_by::operator_ | sent_by::entity<approval_id>},

@@ -41,8 +41,8 @@ inline constexpr std::string_view items_index = "payout_items";
 struct payout_item {
   resalehub::payout_id payout_id;
   /// The order whose earning has changed, a shipment whose postage no earning has covered, an
-  /// extra, an earlier payout whose money came back, or the balance itself: negative for all
-  /// advertising since the previous payout, positive for a write-off.
+  /// extra, the payment of a lost order, an earlier payout whose money came back, or the balance
+  /// itself: negative for all advertising since the previous payout, positive for a write-off.
   entity_id source_id;
   money amount;  ///< negative if an available earning was frozen or reduced
   instant created_at;
@@ -159,6 +159,11 @@ struct adopt_payout {
   static constexpr std::uint32_t since_format = 9;
 };
 inline constexpr std::uint64_t lost_payouts_max = 10'000;
+/// Sent by a payment whose orders a restore has lost, when the seller's part of it changes.
+struct book_lost_sale {
+  money change;
+  static constexpr std::uint32_t since_format = 9;
+};
 /// Sent by a campaign. The reply is the sum of the pending and the available amount after the
 /// charge, or `no_funds` if the seller's credit is used up.
 struct charge_advertising {
@@ -208,6 +213,7 @@ RESALEHUB_DESCRIBE(write_off, amount)
 RESALEHUB_DESCRIBE(book, order, currency, change, sold)
 RESALEHUB_DESCRIBE(correct_claim, excess)
 RESALEHUB_DESCRIBE(adopt_payout, id, amount, account_ref, created_at)
+RESALEHUB_DESCRIBE(book_lost_sale, change)
 RESALEHUB_DESCRIBE(reopen, amount)
 RESALEHUB_DESCRIBE(charge_advertising, cost)
 RESALEHUB_DESCRIBE(charge_postage, shipment, cost, released_credit)
@@ -311,7 +317,7 @@ RESALEHUB_PROTOCOL(
                  internal_reply<instant, count_sale>, client_reply<view, write_off>,
                  no_reply<set_destination, pay_out, hold, standing_notice, erase_person,
                           add_leftovers, charge_postage, confirm_payout, rate_years, tax_hold,
-                          use_credit, charge_extra, correct_claim>>,
+                          use_credit, charge_extra, correct_claim, book_lost_sale>>,
     query_list<client_reply<view, read>, internal_reply<sales_view, read_sales>>)
 
 }  // namespace resalehub::balance

@@ -185,9 +185,9 @@ void post_payout(std::vector<effect>& effects, const context& ctx, reason step,
   post(effects, ctx, step, amount.currency, {other, {account_kind::payout, payout, credit}});
 }
 
-void post_write_off(std::vector<effect>& effects, const context& ctx, const user_id& seller,
-                    const money& amount) {
-  post(effects, ctx, reason::write_off, amount.currency,
+void post_seller_credit(std::vector<effect>& effects, const context& ctx, reason why,
+                        const user_id& seller, const money& amount) {
+  post(effects, ctx, why, amount.currency,
        {{account_kind::commission, {}, -amount.amount},
         {account_kind::seller, seller, amount.amount}});
 }

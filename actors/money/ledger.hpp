@@ -39,7 +39,7 @@ BOOST_DEFINE_ENUM_CLASS(reason, capture, refund, chargeback, loss, sale, sale_ad
                         payout, bank_return, release, advertising, withholding, refund_by_hand,
                         transfer, transfer_reversal, write_off, provider_fee, withdrawal,
                         correction, label, label_void, listing_fee, bump, featured, pass,
-                        extra_adjustment)
+                        extra_adjustment, lost_sale)
 
 struct ledger_entry {
   account_kind account;
@@ -160,9 +160,9 @@ void post_label(std::vector<effect>& effects, const context& ctx, const money& c
 void post_payout(std::vector<effect>& effects, const context& ctx, reason step,
                  const entity_id& payout, const user_id& seller, const money& amount);
 
-/// Posts that the marketplace bears a seller's debt of this positive amount.
-void post_write_off(std::vector<effect>& effects, const context& ctx, const user_id& seller,
-                    const money& amount);
+/// Posts money that a seller gets out of the marketplace's income. `why` is write_off or lost_sale.
+void post_seller_credit(std::vector<effect>& effects, const context& ctx, reason why,
+                        const user_id& seller, const money& amount);
 
 /// Posts a change of the provider's balance that belongs to no payment or payout. `why` is
 /// provider_fee, withdrawal or correction.

@@ -7,6 +7,7 @@
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/payment_books.hpp"
 #include "actors/money/payment_flow.hpp"
+#include "actors/money/payment_restore.hpp"
 #include "base/encoding/json.hpp"
 
 namespace resalehub::payment {
@@ -35,13 +36,6 @@ refund_view make_refund_view(const state& s, const refund& one) {
           .created_at = one.created_at,
           .waits_for_funds = one.waits_for_funds,
           .paid_by_hand = one.is_paid_by_hand};
-}
-
-/// Returns the money of lost orders about which nobody has decided yet.
-std::int64_t undecided_amount(const state& s) {
-  if (!has_lost_orders(s, lost_order_choice::undecided) || s.captured == 0) return 0;
-  const auto whole = positions_of(s).front();
-  return whole.kept() - whole.submitted;
 }
 
 std::vector<attention_reason> attention_reasons(const state& s) {
@@ -191,24 +185,6 @@ decision_result handle(const state& s, const psp::report& c, const context&, flo
   return d.finish();
 }
 
-reconciled sum_up_changes(const state& before, const state& s, const reconcile& c) {
-  reconciled sums{.buyer = s.details.buyer, .without_order = undecided_amount(s)};
-  if (!s.lost_orders && before.captured == 0) sums.captured = c.report.captured;
-  if (s.lost_orders && s.captured == 0 && c.report.is_clearing)
-    sums.without_order = s.details.amount.amount;
-  // A webhook may have brought a refund before this command.
-  for (const auto& one : s.refunds) {
-    const auto earlier = find_refund(before, one.id);
-    const bool is_adopted = !one.provider_reference.empty() && one.created_at >= c.restored_at;
-    if ((is_adopted || (earlier && before.refunds[*earlier].phase != one.phase)) &&
-        (one.phase == refund_phase::succeeded || one.phase == refund_phase::submitted))
-      sums.refunded += one.amount;
-  }
-  for (const auto& one : s.chargebacks)
-    if (std::ranges::count(before.chargebacks, one) == 0) sums.contested += one.reported.amount;
-  return sums;
-}
-
 decision_result handle(const state& s, const reconcile& c, const context& ctx, flow& d) {
   const bool is_unpaid = c.report.status == psp::payment_status::failed ||
                          c.report.status == psp::payment_status::cancelled;
@@ -216,14 +192,7 @@ decision_result handle(const state& s, const reconcile& c, const context& ctx, f
   if (is_unpaid && (is_other || s.id.is_none()))
     return decision<event>{.reply = {.content = reply_value{reconciled{}}}};
   if (is_other) return problem{code::already_exists, "The buyer was charged a second time."};
-  if (s.id.is_none())
-    d.add_event(adopted{{.id = payment_id{ctx.self},
-                         .checkout = c.listed.checkout_id,
-                         .details = {.buyer = c.listed.buyer,
-                                     .amount = c.listed.amount,
-                                     .method = {},
-                                     .shares = {}},
-                         .at = c.listed.created_at}});
+  if (s.id.is_none()) d.add_event(make_adoption(payment_id{ctx.self}, c));
   d.take_report(c.report, {.kind = step_kind::look_up});
   auto made = d.finish();
   made.reply.content = reply_value{sum_up_changes(s, d.current_state(), c)};

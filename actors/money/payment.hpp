@@ -66,8 +66,9 @@ struct details {
   since_format<8, bool> refuses_debit = {};  ///< see `psp::authorize`
   /// Takes the place of the checkout and the orders. The only share then has no order.
   since_format<8, extra_id> extra = {};
+  since_format<9, std::vector<psp::paid_sale>> sales = {};
 };
-RESALEHUB_DESCRIBE_GROUP(details, buyer, amount, method, shares, refuses_debit, extra)
+RESALEHUB_DESCRIBE_GROUP(details, buyer, amount, method, shares, refuses_debit, extra, sales)
 
 enum class refund_phase {
   requested,  ///< waits for the outcome of a chargeback or another refund
@@ -213,7 +214,7 @@ struct reconcile {
 struct refund_lost_orders {
   static constexpr std::uint32_t since_format = 9;
 };
-/// The buyer has got the goods. The money becomes the market's, whose owner pays the sellers.
+/// The buyer has got the goods. The sellers get their earnings, and the market the rest.
 struct keep_lost_orders {
   static constexpr std::uint32_t since_format = 9;
 };
@@ -422,8 +423,12 @@ struct reconciled {
   std::int64_t refunded = 0;
   std::int64_t contested = 0;      ///< by new or changed chargebacks
   std::int64_t without_order = 0;  ///< also money that is still clearing
+  /// The part of `refunded` that has replaced refunds which people asked of the restored market.
+  std::int64_t merged = 0;
+  std::vector<psp::paid_sale> lost_sales = {};
 };
-RESALEHUB_DESCRIBE(reconciled, buyer, captured, refunded, contested, without_order)
+RESALEHUB_DESCRIBE(reconciled, buyer, captured, refunded, contested, without_order, merged,
+                   lost_sales)
 
 /// Body of the live message "payment.updated".
 struct payment_updated {

@@ -5,8 +5,10 @@
 #include "actors/entity/channels.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/extras/extra.hpp"
+#include "actors/money/balance.hpp"
 #include "actors/money/payment_books.hpp"
 #include "actors/money/payment_reports.hpp"
+#include "actors/money/payment_restore.hpp"
 #include "actors/trade/checkout/checkout.hpp"
 #include "actors/trade/order/order.hpp"
 #include "base/bug.hpp"
@@ -52,7 +54,8 @@ psp::authorize make_authorization(const state& s, const context& ctx) {
                          .method = s.details.method,
                          .checkout_id = s.checkout,
                          .refuses_debit = s.details.refuses_debit,
-                         .extra = s.details.extra};
+                         .extra = s.details.extra,
+                         .sales = s.details.sales};
   if (has_format<9>(ctx.format)) request.buyer = s.details.buyer;
   if (request.extra) return request;
   auto& numbers = request.orders.emplace();
@@ -502,6 +505,7 @@ decision<event> flow::finish(reply response) {
     ledger::post_payment(decision_.effects, ctx_, current_.details.amount.currency,
                          totals_of(before_), totals_of(current_));
   report_to_extra();
+  book_lost_sales();
   if (current_.phase == phase::processing || current_.phase == phase::capture_pending)
     return std::move(decision_);
   if (current_.phase != before_.phase && !current_.lost_orders) report_to_checkout();
@@ -561,6 +565,16 @@ void flow::report_to_extra() {
   if (!report.outcome || report == make_extra_report(before_)) return;
   report.version = current_.version;
   decision_.effects.emplace_back(send_to(*current_.details.extra, report));
+}
+
+void flow::book_lost_sales() {
+  auto changes = earnings_of_lost_sales(current_);
+  for (const auto& [seller, earning] : earnings_of_lost_sales(before_)) changes[seller] -= earning;
+  for (const auto& [seller, change] : changes)
+    if (change != 0)
+      decision_.effects.emplace_back(
+          send_to(balance::derive_id(seller),
+                  balance::book_lost_sale{{change, current_.details.amount.currency}}));
 }
 
 void flow::reply_to_confirm() {

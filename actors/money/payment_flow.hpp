@@ -96,6 +96,7 @@ class flow {
   void count_decline();
   void report_to_orders();
   void report_to_extra();
+  void book_lost_sales();
   void reply_to_confirm();
 
   const state& before_;

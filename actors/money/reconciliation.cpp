@@ -3,10 +3,14 @@
 #include <set>
 
 #include "actors/entity/decision_draft.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/entity/staff_list.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/payment.hpp"
 #include "actors/money/payout.hpp"
+#include "actors/ports/index_rows.hpp"
 #include "actors/shipping/shipment.hpp"
+#include "actors/trade/order/order.hpp"
 
 namespace resalehub::reconciliation {
 
@@ -15,7 +19,7 @@ namespace resalehub::reconciliation {
 namespace {
 
 void apply_event(state& s, const started& e) {
-  s.phase = phase::reading_money;
+  s.phase = phase::marking_orders;
   s.request = e.request;
   s.controller = e.controller;
 }
@@ -25,7 +29,7 @@ void apply_event(state& s, const page_read& e) {
 }
 void apply_event(state& s, const item_ended&) { --s.open; }
 void apply_event(state& s, const phase_ended&) {
-  s.phase = s.phase == phase::reading_money ? phase::reading_labels : phase::finished;
+  s.phase = static_cast<phase>(static_cast<int>(s.phase) + 1);
 }
 
 }  // namespace
@@ -34,6 +38,8 @@ RESALEHUB_APPLY_BY_EVENT()
 
 // -- the steps: each is the tag of a delivery -----------------------------------------------------
 
+struct list_orders {};
+struct mark_order {};
 struct list_money {};
 struct look_up_payment {
   psp::changed_payment listed;
@@ -55,8 +61,8 @@ struct list_labels {};
 struct match_label {
   finding if_unknown;
 };
-using step = std::variant<list_money, look_up_payment, book_payment, find_transfer, claim_transfer,
-                          book_transfer, list_labels, match_label>;
+using step = std::variant<list_orders, mark_order, list_money, look_up_payment, book_payment,
+                          find_transfer, claim_transfer, book_transfer, list_labels, match_label>;
 RESALEHUB_DESCRIBE(look_up_payment, listed)
 RESALEHUB_DESCRIBE(book_payment, about)
 RESALEHUB_DESCRIBE(find_transfer, payout)
@@ -67,7 +73,8 @@ RESALEHUB_DESCRIBE(match_label, if_unknown)
 namespace {
 
 constexpr auto table = make_state_machine<phase>({
-    {phase::absent, action<start>, role::saga, phase::reading_money},
+    {phase::absent, action<start>, role::saga, phase::marking_orders},
+    {phase::marking_orders, action<phase_ended>, role::system, phase::reading_money},
     {phase::reading_money, action<phase_ended>, role::system, phase::reading_labels},
     {phase::reading_labels, action<phase_ended>, role::system, phase::finished},
 });
@@ -83,7 +90,27 @@ void call_provider(draft& d, const psp::request& wanted, const step& next) {
                          .tag = tag_of(next)});
 }
 
+/// While the orders are marked, the cursor is a position in this list as one digit, followed by the
+/// last key that was read.
+constexpr std::string_view statuses_before_parcel[] = {"paid", "accepted", "returning"};
+constexpr std::uint32_t marked_orders_per_page = 100;
+
+std::size_t status_number_of(const state& s) {
+  return s.cursor.empty() ? 0 : static_cast<std::size_t>(s.cursor.front() - '0');
+}
+
+void read_next_orders(draft& d) {
+  const auto status = statuses_before_parcel[status_number_of(d.s)];
+  d.add_effect(read_index_rows({.index = staff_list::index_of(staff_list::subject::orders, status),
+                                .slot = 0,
+                                .after = d.s.cursor.empty() ? "" : d.s.cursor.substr(1),
+                                .limit = marked_orders_per_page,
+                                .reads_all_slots = true},
+                               tag_of(list_orders{})));
+}
+
 void read_next_page(draft& d) {
+  if (d.s.phase == phase::marking_orders) return read_next_orders(d);
   const auto& [moment, restored_at, wanted] = d.s.request;
   const auto since = moment - clock_margin;
   if (d.s.phase == phase::reading_money) {
@@ -123,15 +150,37 @@ void give_up_item(draft& d, finding about, const std::string& reason) {
 }
 
 template <class Value>
-result<Value> answer_of_provider(const receive_answer& c) {
+result<Value> answer_of_port(const receive_answer& c) {
   if (c.refused) return *c.refused;
   return decode_packed<Value>(c.value);
 }
 
+// -- orders ---------------------------------------------------------------------------------------
+
+void take_answer(draft& d, const list_orders&, const receive_answer& c) {
+  const auto rows = answer_of_port<index_rows_page>(c);
+  if (!rows) {
+    store_finding(d, {.kind = finding_kind::not_compared,
+                      .detail = "The unsent orders were not listed: " + rows.problem().detail});
+    return d.add(page_read{});
+  }
+  for (const auto& [key, value] : *rows)
+    d.add_effect(send_to(row_key::id_at_end<order_id>(key).value(),
+                         order::note_restore{d.s.request.restored_at}, tag_of(mark_order{})));
+  const auto number = status_number_of(d.s);
+  page_read read{.cursor = {}, .items = rows->size()};
+  if (rows->size() == marked_orders_per_page)
+    read.cursor = std::to_string(number) + rows->back().first;
+  else if (number + 1 < std::size(statuses_before_parcel)) read.cursor = std::to_string(number + 1);
+  d.add(read);
+}
+
+void take_answer(draft& d, const mark_order&, const receive_answer&) { d.add(item_ended{}); }
+
 // -- payments -------------------------------------------------------------------------------------
 
 void take_answer(draft& d, const list_money&, const receive_answer& c) {
-  const auto read = answer_of_provider<psp::change_page>(c);
+  const auto read = answer_of_port<psp::change_page>(c);
   const auto page = read ? *read : psp::change_page{.refusal = read.problem().detail};
   if (!page.refusal.empty())
     store_finding(d, {.kind = finding_kind::not_compared, .detail = page.refusal});
@@ -151,7 +200,7 @@ void take_answer(draft& d, const look_up_payment& ended, const receive_answer& c
                       .subject_id = listed.id,
                       .amount = listed.amount,
                       .provider_ref = listed.reference};
-  const auto report = answer_of_provider<psp::report>(c);
+  const auto report = answer_of_port<psp::report>(c);
   if (!report) return give_up_item(d, about, report.problem().detail);
   const payment::reconcile wanted{.listed = listed,
                                   .report = *report,
@@ -167,6 +216,8 @@ void take_answer(draft& d, const book_payment& ended, const receive_answer& c) {
   store_unless_zero(d, about, finding_kind::payment_booked, sums->captured);
   store_unless_zero(d, about, finding_kind::refund_booked, sums->refunded);
   store_unless_zero(d, about, finding_kind::chargeback_booked, sums->contested);
+  store_unless_zero(d, about, finding_kind::refund_merged, sums->merged);
+  about.sales = sums->lost_sales;
   store_unless_zero(d, about, finding_kind::charge_without_order, sums->without_order);
   d.add(item_ended{});
 }
@@ -175,7 +226,7 @@ void take_answer(draft& d, const book_payment& ended, const receive_answer& c) {
 
 void take_answer(draft& d, const find_transfer& ended, const receive_answer& c) {
   finding about{.kind = finding_kind::payout_booked, .subject_id = ended.payout};
-  const auto found = answer_of_provider<payout_port::found_transfer>(c);
+  const auto found = answer_of_port<payout_port::found_transfer>(c);
   if (!found) return give_up_item(d, about, found.problem().detail);
   about.amount = found->original_amount;
   about.provider_ref = found->report.transfer_ref;

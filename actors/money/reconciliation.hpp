@@ -1,9 +1,9 @@
 #pragma once
 /// Brings a restored market into agreement with its providers; each confirmed restore has one such
-/// entity. It lists what has changed at the providers since the backup, page by page, and lets each
-/// payment, payout and shipment book its part. The next page follows when all have answered. After
-/// the last one it tells the controller to release the money. Each booking, and each matter for a
-/// person, is stored as a row.
+/// entity. It tells the orders that await a parcel of the restore. Then it lists what has changed
+/// at the providers since the backup, page by page, and lets each payment, payout and shipment book
+/// its part. The next page follows when all have answered. After the last one it tells the
+/// controller to release the money. Each booking, and each matter for a person, is stored as a row.
 
 #include <optional>
 #include <string>
@@ -11,6 +11,7 @@
 
 #include "actors/entity/entity.hpp"
 #include "actors/entity/restore_commands.hpp"
+#include "actors/ports/psp.hpp"
 #include "base/money.hpp"
 
 namespace resalehub::reconciliation {
@@ -25,8 +26,8 @@ inline std::string findings_index(const reconciliation_id& id) { return "finding
 
 /// docs/operate/backup.md explains the kinds. Those before `payment_booked` need a person.
 BOOST_DEFINE_ENUM_CLASS(finding_kind, not_compared, charge_without_order, label_without_shipment,
-                        seller_overpaid, payment_booked, refund_booked, chargeback_booked,
-                        payout_booked, payout_reversed)
+                        seller_overpaid, refund_merged, payment_booked, refund_booked,
+                        chargeback_booked, payout_booked, payout_reversed)
 inline bool needs_person(finding_kind kind) { return kind < finding_kind::payment_booked; }
 
 struct finding {
@@ -36,12 +37,13 @@ struct finding {
   std::optional<money> amount = {};
   std::string provider_ref = {};
   std::string detail = {};
+  std::vector<psp::paid_sale> sales = {};  ///< of a charge without an order
 };
-RESALEHUB_DESCRIBE_GROUP(finding, kind, subject_id, person_id, amount, provider_ref, detail)
+RESALEHUB_DESCRIBE_GROUP(finding, kind, subject_id, person_id, amount, provider_ref, detail, sales)
 
 // -- state and events -----------------------------------------------------------------------------
 
-BOOST_DEFINE_ENUM_CLASS(phase, absent, reading_money, reading_labels, finished)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, marking_orders, reading_money, reading_labels, finished)
 
 struct state {
   reconciliation::phase phase = phase::absent;

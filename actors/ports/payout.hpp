@@ -100,7 +100,8 @@ struct onboarding_link {
   std::string url;
   instant expires_at;
 };
-/// What a transfer has added to the connected account, after any conversion.
+/// The money that a transfer has added to the connected account, after any conversion. It is
+/// negative if the transfer was reversed after its money had gone to the bank.
 struct arrival {
   money amount;
   instant available_at;

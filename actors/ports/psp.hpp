@@ -34,6 +34,16 @@ std::optional<problem> check_payment_method(std::string_view method);
 /// Returns the pause before the provider is asked again: 2 s at first, doubling up to an hour.
 milliseconds backoff(std::uint32_t repeats);
 
+/// One order of a payment, in minor units. The provider keeps it, so that its seller can be paid
+/// even if a restore loses the order.
+struct paid_sale {
+  order_id order;
+  user_id seller;
+  std::int64_t amount;  ///< paid by the buyer
+  std::int64_t earning;
+};
+RESALEHUB_DESCRIBE(paid_sale, order, seller, amount, earning)
+
 // -- requests: `reference` is the provider's id of the payment ------------------------------------
 
 struct authorize {
@@ -45,6 +55,7 @@ struct authorize {
   since_format<8, bool> refuses_debit = {};
   since_format<8, extra_id> extra = {};  ///< takes the place of the checkout and the orders
   since_format<9, user_id> buyer = {};   ///< the provider keeps it for `changed_payment`
+  since_format<9, std::vector<paid_sale>> sales = {};
 };
 /// The buyer claims to have finished the second step.
 struct confirm {
@@ -109,7 +120,7 @@ struct find_transfer {
 using request = std::variant<authorize, confirm, capture, cancel, look_up, refund, read_statement,
                              read_balance, submit_evidence, list_changes, find_transfer>;
 RESALEHUB_DESCRIBE_GROUP(authorize, amount, method, checkout_id, orders, refuses_debit, extra,
-                         buyer)
+                         buyer, sales)
 RESALEHUB_DESCRIBE(confirm, reference)
 RESALEHUB_DESCRIBE(capture, reference)
 RESALEHUB_DESCRIBE(cancel, reference)
@@ -258,6 +269,7 @@ struct changed_payment {
   instant created_at;
   user_id buyer = {};  ///< none for a payment from before data format 9
   resalehub::checkout_id checkout_id = {};
+  std::vector<paid_sale> sales = {};  ///< empty for such a payment, and for an extra
 };
 /// A payment or payout may be listed several times, and also if it has not changed.
 struct change_page {
@@ -266,7 +278,7 @@ struct change_page {
   std::string cursor = {};   ///< empty after the last page
   std::string refusal = {};  ///< why the provider does not show some of the changes
 };
-RESALEHUB_DESCRIBE(changed_payment, id, reference, amount, created_at, buyer, checkout_id)
+RESALEHUB_DESCRIBE(changed_payment, id, reference, amount, created_at, buyer, checkout_id, sales)
 RESALEHUB_DESCRIBE(change_page, payments, payouts, cursor, refusal)
 
 // -- webhooks -------------------------------------------------------------------------------------

@@ -130,7 +130,10 @@ void trouble_watch::probe_deliveries() {
     return now - one.since > (one.is_call ? waiting_call_age_max : waiting_command_age_max);
   });
   const bool has_stuck = stuck != waiting.end();
-  note(probe_kind::deliveries, has_stuck, has_stuck ? stuck->describe() : "");
+  note(probe_kind::deliveries, has_stuck,
+       has_stuck ? "For the operator: the delivery from " + stuck->sender + " to " +
+                       stuck->receiver + " is stuck."
+                 : "");
   report_.results.back().node = *current_.get().node_name;
 }
 

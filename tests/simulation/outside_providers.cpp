@@ -35,7 +35,8 @@ struct outside_providers::call {
                     .amount = c.amount,
                     .created_at = now,
                     .buyer = c.buyer.value_or(user_id{}),
-                    .checkout_id = c.checkout_id},
+                    .checkout_id = c.checkout_id,
+                    .sales = c.sales.value_or(std::vector<psp::paid_sale>{})},
          .report = {.payment_id = id, .reference = reference, .status = status::authorized},
          .changed_at = now});
     return packed(world.charges.back().report);

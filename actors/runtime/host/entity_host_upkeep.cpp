@@ -74,8 +74,11 @@ void entity_host::fire_timer(std::string key, std::string command) {
   if (breaker_.is_paused(request.to, now))
     return timers_.postpone(std::move(key), now + circuit_breaker::pause);
   const auto* kind = ports_.kinds(request.to.kind);
-  if (kind != nullptr && is_timer_held(*kind, timer.due, ports_))
+  if (kind != nullptr && is_timer_held(*kind, timer.due, ports_)) {
+    // The second pause is the time to fire all timers that have waited.
+    scans_.excuse_timers_until(now + 2 * held_timer_pause);
     return timers_.postpone(std::move(key), now + held_timer_pause);
+  }
   // With the default settings, an ad that expires during a restart would count as no ad.
   if (kind != nullptr && waits_for_settings(*kind, ports_)) return timers_.retry_later(key);
   request.id = derive_request_id("timer", key);

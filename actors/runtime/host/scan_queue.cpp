@@ -79,15 +79,17 @@ void scan_queue::refuse_all(const problem& why) {
 void scan_queue::read_rows_and_respond(std::uint64_t number, const scan& request,
                                        slot_range slots) {
   using scan_outcome = result<std::vector<listed_row>>;
+  const auto operations = operations_of(ports_);
+  const bool are_timers_held = ports_.clock->steady_now() < timers_excused_until_ ||
+                               (operations && operations->awaits_reconciliation());
   reads_.start(
       [partition = partition_, clock = ports_.clock, kinds = ports_.kinds,
-       rules = ports_.index_rules, slots, now = earliest_time(ports_),
-       operations = operations_of(ports_), request](const state_store& store) -> scan_outcome {
+       rules = ports_.index_rules, slots, now = earliest_time(ports_), are_timers_held,
+       request](const state_store& store) -> scan_outcome {
         if (request.deadline <= clock->steady_now())
           return problem{code::deadline_exceeded, "the scan was not served in time"};
         if (request.index == audit_index)
-          return read_audit_rows(store, partition, slots, request, kinds, now,
-                                 operations && operations->awaits_reconciliation());
+          return read_audit_rows(store, partition, slots, request, kinds, now, are_timers_held);
         if (request.index == totals_index) return read_totals_page(store, partition, request);
         if (is_personal_data_index(request.index))
           return read_personal_data(store, partition, slots, request, kinds);

@@ -26,6 +26,8 @@ class scan_queue {
   void serve_ready_scans(std::uint64_t applied_index);
   /// Call this when the reads are cancelled.
   void refuse_all(const problem& why);
+  /// Until then, an audit calls no timer overdue, because the host is holding timers back.
+  void excuse_timers_until(steady_instant end) { timers_excused_until_ = end; }
   bool has_scans_of(slot_range slots) const;
   static bool reads_only_its_index(const scan& request);
   /// Returns the highest log index that a scan has needed.
@@ -47,6 +49,7 @@ class scan_queue {
   background_reads& reads_;
   std::map<std::uint64_t, waiting_scan> scans_;
   std::uint64_t awaited_index_ = 0;
+  steady_instant timers_excused_until_ = {};
   /// Scans are numbered from 2^63 and requests from 1, because the leadership is proved for both in
   /// one list of numbers.
   std::uint64_t next_number_ = std::uint64_t{1} << 63;

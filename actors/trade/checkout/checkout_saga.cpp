@@ -10,6 +10,7 @@
 #include "actors/trade/coupons/coupon_uses.hpp"
 #include "actors/trade/offer/offer.hpp"
 #include "actors/trade/order/order.hpp"
+#include "actors/trade/order/order_shares.hpp"
 #include "base/check.hpp"
 
 namespace resalehub::checkout {
@@ -101,9 +102,9 @@ std::vector<cart::bought_line> bought_lines(const state& s) {
   return all;
 }
 
-order::place make_place_order_command(const state& s, const user_id& seller) {
-  const auto price = price_of(s.purchase).orders.at(seller);
-  order::details details{.group = *s.group,
+order::details make_order_details(const state& s, const user_id& seller,
+                                  const pricing::order_price& price) {
+  order::details details{.group = s.group.value_or(order::group_of(s.id)),
                          .payment = s.charge ? std::optional{s.charge->id} : std::nullopt,
                          .buyer = s.purchase.buyer,
                          .seller = seller,
@@ -119,7 +120,7 @@ order::place make_place_order_command(const state& s, const user_id& seller) {
       details.discounts[line.number] = {.seller = by_seller, .marketplace = by_marketplace};
   }
   freeze_delivery(s.purchase, details);
-  return {std::move(details)};
+  return details;
 }
 
 /// Returns one order for each seller. The ids are derived, because the payment needs them before
@@ -135,16 +136,25 @@ std::vector<seller_order> plan_orders(const state& s) {
   return orders;
 }
 
-payment::command make_charge_command(const state& s) {
+payment::command make_charge_command(const state& s, const context& ctx) {
   if (s.charge->is_resumed) return payment::capture{};
   const auto prices = price_of(s.purchase);
   std::vector<payment::share> shares;
-  for (const auto& one : plan_orders(s))
-    shares.push_back({.order = one.order_id, .amount = prices.orders.at(one.seller).total.amount});
+  std::vector<psp::paid_sale> sales;
+  for (const auto& one : plan_orders(s)) {
+    const auto& price = prices.orders.at(one.seller);
+    shares.push_back({.order = one.order_id, .amount = price.total.amount});
+    sales.push_back(
+        {.order = one.order_id,
+         .seller = one.seller,
+         .amount = price.total.amount,
+         .earning = order::earning_when_placed(make_order_details(s, one.seller, price))});
+  }
   payment::start command{{.buyer = s.purchase.buyer,
                           .amount = s.purchase.total,
                           .method = s.payment_method.value_or(""),
                           .shares = std::move(shares)}};
+  if (has_format<9>(ctx.format)) command.details.sales = std::move(sales);
   // A buyer can keep the items and recall a debit, so the safeguards limit it. Debits are in euros.
   constexpr std::int64_t newcomer_debit_max = 10'000;
   if (const auto& facts = s.purchase.quota;
@@ -171,11 +181,12 @@ effect make_step_effect(const state& s, const context& ctx, const step& which) {
     case step_kind::network_lease:
     case step_kind::replace_rival: return make_lease_effect(s, ctx, which);
     case step_kind::complete_cart: return to_cart(cart::complete{bought_lines(s)});
-    case step_kind::charge: return send_to(s.charge->id, make_charge_command(s));
+    case step_kind::charge: return send_to(s.charge->id, make_charge_command(s, ctx));
     case step_kind::cancel_charge: return send_to(s.charge->id, payment::cancel{});
     case step_kind::place_order: {
       const auto& order = s.orders.at(which.number);
-      return send_to(order.order_id, make_place_order_command(s, order.seller), tag);
+      const auto price = price_of(s.purchase).orders.at(order.seller);
+      return send_to(order.order_id, order::place{make_order_details(s, order.seller, price)}, tag);
     }
     case step_kind::close_cart:
       return send_to(s.purchase.buyer, user::close_cart{*s.purchase.cart}, tag);

@@ -19,6 +19,7 @@
 #include "actors/trade/order/order_draft.hpp"
 #include "actors/trade/order/order_events.hpp"
 #include "actors/trade/order/order_labels.hpp"
+#include "actors/trade/order/order_restore.hpp"
 #include "actors/trade/order/order_shares.hpp"
 #include "actors/trade/order/order_view.hpp"
 #include "actors/trade/order/vat_record.hpp"
@@ -234,7 +235,7 @@ std::optional<role> sender_role(const state& s, const command& c, const context&
   if (ctx.caller == ctx.self) return role::system;
   if (is_one_of<report_payment>(c) && s.details.payment != payment_id{ctx.caller})
     return std::nullopt;
-  if (is_one_of<place, adopt, report_payment, end_trade, report_shipment>(c) ||
+  if (is_one_of<place, adopt, report_payment, end_trade, report_shipment, note_restore>(c) ||
       is_dispute_outcome(c))
     return role::saga;
   return role_of(s, ctx.caller);
@@ -349,7 +350,7 @@ RESALEHUB_SENDERS(
         sent_by::entity<dispute_id>},
     sent<end_trade>{sent_by::entity<departure::departure_id>},
     sent<remind, expire, receive_answer, ask_for_credit_again>{sent_by::self},
-    sent<adopt>{sent_by::operator_})
+    sent<note_restore>{sent_by::entity<reconciliation_id>}, sent<adopt>{sent_by::operator_})
 
 /// A free order earns no trust, because two accounts of one person could complete it at no cost.
 static void report_completion(const state& before, draft& d) {
@@ -377,6 +378,7 @@ static result<decision<event>> decide_command(const state& s, const command& c,
       return problem{code::order_in_dispute, "no refund is possible until the case is decided"};
     return *std::move(why);
   }
+  TRY_VOID(check_restore_is_noted(d));
   note_label_emails(d, c);
   TRY(waits_for_credit, ask_for_credit(d, c));
   if (waits_for_credit) return std::move(d.made);

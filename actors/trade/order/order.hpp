@@ -274,6 +274,7 @@ struct state {
   since_format<8, label_emails> emails = {};
   since_format<8, order::cancellation_request> cancellation_request;
   since_format<8, std::string> cancel_cause;
+  since_format<9, instant> restored_at;  ///< see order_restore.hpp
   static constexpr std::string_view packed_only_if_set[] = {
       "counts_parts", "charged_back_items", "claim",   "return_address",
       "labels",       "withdrawals",        "imported"};
@@ -284,7 +285,7 @@ RESALEHUB_DESCRIBE(state, id, checkout, details, phase, last_action, deadline, r
                    refunded_shipping, charged_back_items, claim, return_address, labels,
                    withdrawals, imported, parts_by_refund, surcharges, credit, outages_until,
                    lost_since_receipt, address_changes, was_address_refused, emails,
-                   cancellation_request, cancel_cause)
+                   cancellation_request, cancel_cause, restored_at)
 std::optional<instant> open_since(const state& s);
 effect deadline_timer(const state& s);
 /// Defined in actors/office/totals.cpp.
@@ -392,6 +393,13 @@ RESALEHUB_DESCRIBE(end_dispute, reduced_price)
 RESALEHUB_DESCRIBE(remind, due)
 RESALEHUB_DESCRIBE(expire, due)
 
+/// Sent by the reconciliation after a restore, possibly several times.
+struct note_restore {
+  instant restored_at;
+  static constexpr std::uint32_t since_format = 9;
+};
+RESALEHUB_DESCRIBE(note_restore, restored_at)
+
 // -- events ---------------------------------------------------------------------------------------
 
 struct placed {
@@ -481,6 +489,11 @@ struct adopted {
   past_order past;
   std::uint64_t first_version = 0;
 };
+struct restore_noted {
+  instant restored_at;
+  instant at;
+};
+RESALEHUB_DESCRIBE(restore_noted, restored_at, at)
 using event =
     std::variant<placed, advanced, fully_refunded, reminded, shipment_recorded, wrong_code_entered,
                  return_changed, dispute_linked, items_refunded, refund_requested, payment_reported,
@@ -490,7 +503,7 @@ using event =
                  withdrawal_carried_out, adopted, parts_assigned, bundle_recounted, credit_changed,
                  refund_delayed, cancelled_label_used, outages_counted, address_changed,
                  address_refused, address_change_missed, emails_noted, cancellation_request_changed,
-                 cancel_cause_noted>;
+                 cancel_cause_noted, restore_noted>;
 RESALEHUB_DESCRIBE(parts_assigned, refund, parts)
 RESALEHUB_DESCRIBE(bundle_recounted, surcharges)
 RESALEHUB_DESCRIBE(adopted, id, past, first_version)
@@ -753,7 +766,7 @@ RESALEHUB_PROTOCOL(
         client_reply<payment::refund_view, refund>, client_reply<dispute::view, open_dispute>,
         no_reply<place, report_payment, end_dispute, demand_refund, demand_return,
                  demand_replacement, remind, expire, end_trade, report_shipment, adopt,
-                 receive_answer, ask_for_credit_again>>,
+                 receive_answer, ask_for_credit_again, note_restore>>,
     query_list<client_reply<view, read>, internal_reply<std::vector<history_entry>, read_history>,
                internal_reply<state, read_amounts>, internal_reply<sources, read_sources>>)
 

@@ -10,6 +10,7 @@
 #include "actors/trade/order/order_amounts.hpp"
 #include "actors/trade/order/order_credit.hpp"
 #include "actors/trade/order/order_labels.hpp"
+#include "actors/trade/order/order_restore.hpp"
 #include "actors/trade/order/order_shares.hpp"
 #include "actors/trade/order/order_table.hpp"
 #include "actors/trade/order/withdrawal.hpp"
@@ -185,6 +186,8 @@ constexpr auto types = make_event_types<event_data>(
         {"order.address_change_missed", "The parcel has left for the address before a change."},
         {"order.address_refused", "The carrier does not accept the buyer's address."},
         {"order.ship_reminded", "The seller has not shipped or handed over an order yet."},
+        {"order.restored",
+         "A restore may have lost that a parcel was sent. Only its sender gets this."},
         {"order.delivered", "An order was delivered."},
         {"order.receipt_reminded", "An order will soon count as received."},
         {"order.received", "The buyer has received an order."},
@@ -301,7 +304,7 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   if (!is_one_of<placed, advanced, fully_refunded, reminded, refund_requested, chargeback_opened,
                  inquiry_opened, money_moved, withdrawn, withdrawal_carried_out, refund_delayed,
                  cancelled_label_used, address_changed, address_refused, address_change_missed,
-                 cancellation_request_changed>(e))
+                 cancellation_request_changed, restore_noted>(e))
     return;
   const auto& entry = s.history.back();
   const auto name = "order." + std::string{name_of(entry.type)};
@@ -332,6 +335,11 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     data.amount = {used->price, s.details.total.currency};
     data.by = role::system;
     feed.add(types["order.cancelled_label_used"], data, std::vector{s.details.seller});
+  } else if (is_one_of<restore_noted>(e)) {
+    data.amount = s.details.total;
+    data.by = role::system;
+    feed.add(types["order.restored"], data,
+             std::vector{awaits_seller(s) ? s.details.seller : s.details.buyer});
   } else if (const auto* declared = std::get_if<withdrawn>(&e)) {
     const auto shown = data_of_withdrawal(s, *declared, data);
     feed.add(withdrawal_types["order.withdrawn"], shown, accounts);

@@ -225,6 +225,13 @@ ledger::sale sale_of(const state& s) {
   return s.phase == phase::absent ? ledger::sale{} : sale_with_fees_of(s, s.details.lines);
 }
 
+std::int64_t earning_when_placed(details sold) {
+  state s{};
+  s.details = std::move(sold);
+  s.phase = phase::paid;
+  return ledger::shares_of(sale_of(s)).earning;
+}
+
 std::int64_t posted_withheld_postage(const state& s) {
   const auto earlier = before_pending_refunds(s);
   return withheld_postage(earlier ? *earlier : s);

@@ -13,6 +13,9 @@ namespace resalehub::order {
 /// same pieces and the same share of the rest count as refunded.
 ledger::sale sale_with_fees_of(const state& s, const std::vector<sale_line>& lines);
 
+/// Returns the earning of a new order. The delivery fee of a parcel with a label is no part of it.
+std::int64_t earning_when_placed(details sold);
+
 /// Returns `withheld_postage` without that of pending refunds, as the shares have it.
 std::int64_t posted_withheld_postage(const state& s);
 /// Returns the shares that are left when all pending refunds are paid.

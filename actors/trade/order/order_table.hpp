@@ -128,7 +128,10 @@ inline constexpr auto table = make_state_machine<phase>({
     {phase::accepted, action<change_address>, role::buyer, phase::accepted},
     {phase::accepted, action<replace_label>, role::seller, phase::accepted},
 
-    // See sellers/withdrawal.hpp.
+    // Only with the safeguards; see order_restore.hpp.
+    {phase::paid, action<restore_noted>, role::system, phase::accepted},
+
+    // See withdrawal.hpp.
     {phase::paid, action<withdraw>, role::buyer, phase::paid},
     {phase::accepted, action<withdraw>, role::buyer, phase::accepted},
     {phase::shipped, action<withdraw>, role::buyer, phase::shipped},

@@ -7,6 +7,7 @@
 #include "actors/trade/order/bundle_recount.hpp"
 #include "actors/trade/order/order_amounts.hpp"
 #include "actors/trade/order/order_labels.hpp"
+#include "actors/trade/order/order_restore.hpp"
 #include "base/encoding/json.hpp"
 
 namespace resalehub::order {
@@ -48,7 +49,8 @@ quantities items_of_waiting_withdrawals(const state& s) {
 /// A parcel with a label may be waiting for its first scan, and the buyer may have the items that
 /// the seller has to replace.
 bool may_be_on_its_way(const state& s) {
-  return awaits_replacement(s) || (awaits_seller(s) && has_unscanned_label(s));
+  return awaits_replacement(s) || may_have_lost_shipment(s) ||
+         (awaits_seller(s) && has_unscanned_label(s));
 }
 
 void take_withdrawal_row(draft& d, milestone type) {

@@ -120,7 +120,7 @@ handler_result mark_notifications_read(request_context& context,
 
 /// The linked page does not show these warnings, or not where its reader must see them.
 constexpr std::string_view notices_beyond_their_page[] = {
-    "room.fraud_warning", "order.inquiry_opened", "order.cancelled_label_used"};
+    "room.fraud_warning", "order.inquiry_opened", "order.cancelled_label_used", "order.restored"};
 
 handler_result mark_notifications_of_page_read(request_context& context,
                                                const seen_page_body& body) {

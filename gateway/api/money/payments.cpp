@@ -161,7 +161,7 @@ api_resource payment_routes() {
                            .moves_money = true})),
           api::command<payment::keep_lost_orders>(
               admin_route({.at = {post, "/admin/payments/{id}/keep-lost-order"},
-                           .summary = "Books such a charge as the market's, which pays the seller.",
+                           .summary = "Keeps such a charge, and credits its sellers.",
                            .problems = {code::invalid_transition},
                            .moves_money = true})),
           api::command<payment::assign_chargeback, payment::assign_chargeback>(

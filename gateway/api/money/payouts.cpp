@@ -305,7 +305,8 @@ api_resource payout_routes() {
                .description =
                    "`source_id` is an order, a shipment whose postage you pay, an earlier payout "
                    "whose money came back, or your balance: negative for advertising, positive for "
-                   "a debt that was written off.",
+                   "a debt that was written off. A payment stands for an order that a restore has "
+                   "lost.",
                .handler = list_payout_items}),
           admin_route({.at = {post, "/admin/payouts/run"},
                        .summary = "Pays out all payable balances without waiting for the schedule.",

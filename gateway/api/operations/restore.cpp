@@ -9,6 +9,7 @@
 #include "actors/accounts/user/user.hpp"
 #include "actors/money/balance.hpp"
 #include "actors/money/payment.hpp"
+#include "actors/trade/checkout/checkout.hpp"
 #include "config/carrier_choice.hpp"
 #include "config/payment_keys.hpp"
 #include "gateway/api/market/connections/service_options.hpp"
@@ -124,27 +125,68 @@ handler_result read_restore_details(request_context& context) {
   co_return json_response(200, shown);
 }
 
+task<result<restore_finding>> show_lost_charge(request_context& context,
+                                               reconciliation::finding found) {
+  CO_TRY(paid, co_await context.call(payment_id{found.subject_id.value()}, payment::read{}));
+  auto read = context.request_to(paid.checkout_id, checkout::read{});
+  read.by = found.person_id.value_or(user_id{});
+  const auto bought = co_await context.call(std::move(read));
+  const bool is_undecided =
+      std::ranges::count(paid.attention, payment::attention_reason::order_lost) > 0;
+  const bool is_returned =
+      paid.refunded.amount + paid.charged_back.amount >= paid.captured.amount ||
+      std::ranges::any_of(paid.refunds,
+                          [](const auto& one) { return one.reason == "late_payment"; });
+  if (paid.captured.amount == 0) found.detail = "The money has not arrived.";
+  else if (paid.status == payment::phase::charged_back)
+    found.detail = "The refund or the earnings wait for an open chargeback.";
+  else if (!is_undecided) found.detail = is_returned ? "The buyer gets it back." : "It is kept.";
+  else if (bought && bought->status == checkout::phase::completed)
+    found.detail = "Refund it: the buyer has paid this checkout again.";
+  else if (found.sales.empty())
+    found.detail = "It names no seller. If you keep it, pay the seller yourself.";
+  co_return restore_finding{.found = std::move(found), .needs_person = is_undecided};
+}
+
+/// Shows the debt as it is now, while there is one.
+task<result<restore_finding>> show_overpaid_seller(request_context& context,
+                                                   reconciliation::finding found) {
+  auto read = context.request_to(balance_id{found.subject_id.value()}, balance::read{});
+  read.by = staff_caller;
+  CO_TRY(sums, co_await context.call(std::move(read)));
+  auto& overpaid = found.amount.value();
+  std::int64_t debt = 0;
+  for (const auto& one : sums.balances)
+    if (one.available.currency == overpaid.currency) debt = -one.available.amount;
+  if (debt > 0) overpaid.amount = debt;
+  co_return restore_finding{.found = std::move(found), .needs_person = debt > 0};
+}
+
+/// Returns nothing if the restore has lost the account.
+task<result<std::optional<std::string>>> read_restored_email(request_context& context,
+                                                             user_id person) {
+  const auto account = co_await context.call(person, user::read_as_staff{});
+  if (account) co_return std::optional{account->profile.email.value};
+  if (account.problem().code != code::not_found) co_return account.problem();
+  co_return std::optional<std::string>{};
+}
+
 task<result<restore_finding>> show_finding(request_context& context, const listed_row& row) {
   const auto found =
       unpack_trusted<reconciliation::finding>(row.value, "a stored finding can be read");
-  restore_finding shown{.found = found, .needs_person = needs_person(found.kind)};
-  if (found.kind == reconciliation::finding_kind::charge_without_order) {
-    CO_TRY(paid, co_await context.call(payment_id{found.subject_id.value()}, payment::read{}));
-    shown.needs_person =
-
-        std::ranges::count(paid.attention, payment::attention_reason::order_lost) > 0;
+  result<restore_finding> shown =
+      restore_finding{.found = found, .needs_person = needs_person(found.kind)};
+  if (found.kind == reconciliation::finding_kind::charge_without_order)
+    shown = co_await show_lost_charge(context, found);
+  if (found.kind == reconciliation::finding_kind::seller_overpaid)
+    shown = co_await show_overpaid_seller(context, found);
+  if (!shown || !shown->needs_person || !found.person_id) co_return shown;
+  CO_TRY(email, co_await read_restored_email(context, *found.person_id));
+  shown->email = email;
+  for (const auto& sale : found.sales) {
+    CO_TRY(of_seller, co_await read_restored_email(context, sale.seller));
+    shown->seller_emails.push_back(of_seller.value_or(""));
   }
-  if (found.kind == reconciliation::finding_kind::seller_overpaid) {
-    auto read = context.request_to(balance_id{found.subject_id.value()}, balance::read{});
-    read.by = staff_caller;
-    CO_TRY(sums, co_await context.call(std::move(read)));
-    shown.needs_person = std::ranges::any_of(
-        sums.balances, [](const auto& one) { return one.available.amount < 0; });
-  }
-  if (!shown.needs_person || !found.person_id) co_return shown;
-  // The restore may have lost the account, too.
-  const auto account = co_await context.call(*found.person_id, user::read_as_staff{});
-  if (account) shown.email = account->profile.email.value;
   co_return shown;
 }
 
@@ -198,6 +240,7 @@ void add_restore_routes(api_resource& backups) {
             .handler = list_restore_findings,
             .example_values =
                 R"({"kind": "charge_without_order", "provider_ref": "pi_3Nq", "detail": "",
+                                  "sales": [], "seller_emails": [],
                                   "subject_id": "pay_VF413HFM8DKN4HV8VW6KXXS31Z5N3"})"}))});
 }
 

@@ -31,6 +31,9 @@ inline constexpr payment_method payment_methods[] = {
 /// takes the currency.
 form offered_methods(const account_settings& settings, const currency& unit);
 
+/// Stores the sales in the metadata of a new intent, from which `list_changes` reads them.
+void add_sales_to_intent(form& intent, const std::vector<psp::paid_sale>& sales);
+
 void perform(const port_call& call, const psp::authorize& c);
 void perform(const port_call& call, const psp::confirm& c);
 void perform(const port_call& call, const psp::capture& c);

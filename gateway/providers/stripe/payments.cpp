@@ -170,6 +170,7 @@ void create_intent(const port_call& call, const psp::authorize& c) {
   if (c.buyer)
     intent.insert({{"metadata[resalehub_buyer]", to_text(*c.buyer)},
                    {"metadata[resalehub_market]", call.market_mark()}});
+  if (c.sales) add_sales_to_intent(intent, *c.sales);
   if (c.orders) {
     constexpr std::size_t description_bytes_max = 1000;
     intent["description"] = ("Order " + *c.orders).substr(0, description_bytes_max);

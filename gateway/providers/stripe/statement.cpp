@@ -68,6 +68,32 @@ constexpr change_list change_lists[] = {
     {"/v1/refunds", "data.payment_intent", "payment_intent"},
     {"/v1/payment_intents", "", nullptr}};
 
+/// Metadata has at most 50 values of 500 characters, and a cart at most 100 sellers.
+constexpr std::size_t sales_per_metadata_value = 4;
+std::string sales_metadata_name(std::size_t number) {
+  return "resalehub_sales_" + std::to_string(number);
+}
+
+/// The Dashboard can edit metadata, so a malformed sale is left out.
+std::vector<psp::paid_sale> sales_of_intent(const api_object& intent) {
+  std::vector<psp::paid_sale> sales;
+  for (std::size_t number = 0;; ++number) {
+    const auto value = intent.text("metadata/" + sales_metadata_name(number));
+    if (value.empty()) return sales;
+    std::istringstream words{value};
+    std::int64_t amount = 0;
+    std::int64_t earning = 0;
+    for (std::string order_text, seller_text;
+         words >> order_text >> seller_text >> amount >> earning;) {
+      const auto order = id_from_text<order_id>(order_text);
+      const auto seller = id_from_text<user_id>(seller_text);
+      if (order && seller && std::min(amount, earning) >= 0 &&
+          std::max(amount, earning) <= money_amount_max)
+        sales.push_back({.order = *order, .seller = *seller, .amount = amount, .earning = earning});
+    }
+  }
+}
+
 void add_change(psp::change_page& page, const change_list& list, const api_object& item,
                 const std::string& market) {
   if (const auto source = entity_of_source(item.member("source"));
@@ -85,10 +111,21 @@ void add_change(psp::change_page& page, const change_list& list, const api_objec
        .created_at = intent.time("created"),
        .buyer = id_from_text<user_id>(intent.text("metadata/resalehub_buyer")).value_or(user_id{}),
        .checkout_id = id_from_text<checkout_id>(intent.text("metadata/resalehub_checkout"))
-                          .value_or(checkout_id{})});
+                          .value_or(checkout_id{}),
+       .sales = sales_of_intent(intent)});
 }
 
 }  // namespace
+
+void add_sales_to_intent(form& intent, const std::vector<psp::paid_sale>& sales) {
+  for (std::size_t number = 0; const auto& one : sales) {
+    auto& value =
+        intent["metadata[" + sales_metadata_name(number++ / sales_per_metadata_value) + ']'];
+    if (!value.empty()) value += ' ';
+    value += to_text(one.order) + ' ' + to_text(one.seller) + ' ' + std::to_string(one.amount) +
+             ' ' + std::to_string(one.earning);
+  }
+}
 
 /// The cursor is the number of a list, and the id of the last item that was read there.
 void perform(const port_call& call, const psp::list_changes& c) {

@@ -97,6 +97,12 @@ given_order received(const details& sale = sold()) {
   return absent().after(purchase, place{sale}).after(ann, ship{box}).after(bob, confirm_receipt{});
 }
 
+const auto reconciler = nth<reconciliation_id>(1);
+given_order paid_with_safeguards(details sale = sold()) {
+  sale.terms.safeguards.emplace();
+  return absent().after(purchase, place{sale});
+}
+
 given_order paid_to_business() {
   return absent().after(purchase, place{sold_as(seller_kind::business)});
 }
@@ -215,6 +221,8 @@ TEST_CASE("each side sees only its own part of an order", "[order]") {
 TEST_CASE("an order takes every transition of its table and no other", "[order]") {
   const auto with_chargeback = [](const state& s) {
     auto all = all_commands(s);
+    if (s.details.terms.safeguards)
+      return decltype(all){{role::saga, reconciler, note_restore{noon}}};
     all.push_back({role::saga, charge, report_payment{.version = 1, .charged_back = 3500}});
     all.push_back({role::saga, charge, report_payment{.version = 2}});
     all.push_back({role::seller, ann, receive_return{{true, one_cup}}});
@@ -253,6 +261,7 @@ TEST_CASE("an order takes every transition of its table and no other", "[order]"
   std::vector<given_order> starts{absent(), to_pick_up(), to_pick_up().after(ann, accept{}),
                                   returning, absent().after(purchase, place{with_label})};
   for (const auto& one : withdrawable_orders()) starts.push_back(one);
+  starts.push_back(paid_with_safeguards());
   // The last two are retries of a command after which a waiting withdrawal has started its return.
   check_transitions(
       starts, with_chargeback,
@@ -266,6 +275,20 @@ TEST_CASE("the seller is reminded, and an order that is not shipped is cancelled
   CHECK(d.effects<set_timer>().at(0).at == noon + days{14});
   CHECK(refunded_by(one.when(self, expire{noon + days{14}})) == 3500);
   one.after(ann, ship{box}).when(self, expire{noon + days{14}}).then();
+}
+
+TEST_CASE("after a restore, the seller has time to report a parcel again", "[order]") {
+  const note_restore restored{noon + days{13}};
+  auto one = paid_with_safeguards(sold_as(seller_kind::business)).at(noon + days{13});
+  one.after(reconciler, restored).when(reconciler, restored).then();
+  CHECK(one.when(bob, request_cancellation{{cancel_reason::mistake}}).state().cancellation_request);
+  CHECK(std::ranges::count(view_of(one.state(), bob).allowed_actions, "cancel") == 0);
+  CHECK(refunded_by(one.when(bob, from_all)) == 0);
+  one.after(bob, from_all).when(self, expire{noon + days{14}}).then();
+  CHECK(refunded_by(one.when(self, expire{noon + days{16}})) == 3500);
+
+  shipped().when(reconciler, restored).then();
+  CHECK(refunded_by(paid().after(reconciler, restored).when(bob, cancel{})) == 3500);
 }
 
 TEST_CASE("cancelling repeatedly refunds and restocks once", "[order]") {
@@ -929,6 +952,7 @@ TEST_CASE("golden bytes of order events decode", "[order]") {
        emails_noted{{"bob@example.com", "ann@example.com"}},
        cancellation_request_changed{{cancel_reason::mistake, noon, true}},
        cancel_cause_noted{"item_gone"},
+       restore_noted{noon, noon},
        credit_changed{{1,
                        2,
                        {nth<refund_id>(1)},

@@ -125,8 +125,83 @@ def test_a_person_refunds_or_keeps_each_charge_whose_order_is_lost(shop):
              ([4000, 2000], []))
     shop.wait_until_at_rest()
     [books] = shop.stripe.check_books()["currencies"]
-    assert (books["income"], books["owed"]) == (100 + 3000, 900)
-    assert shop.buyer.email not in ctl(shop.node, "restore")
+    assert (books["income"], books["owed"]) == (100 + 300, 900 + 2700)
+    printed = ctl(shop.node, "restore")
+    assert shop.buyer.email not in printed
+    assert [line.split()[0] for line in printed.splitlines() if "is kept" in line] == [sent]
+
+    ctl(shop.node, "restore", "--refund", sent)
+    wait_for(lambda: (shop.refunded(), balance(shop.seller)), ([4000, 2000, 3000], (900, 0, 0)))
+
+
+def test_each_seller_of_a_kept_charge_earns_what_the_buyer_has_not_got_back(shop):
+    sellers = [shop.market.seller() for _ in range(6)]  # more than fit into one value of metadata
+    shop.back_up()
+    cart = shop.buyer.cart()
+    for number, seller in enumerate(sellers, 1):
+        shop.buyer.add_to_cart(cart, seller.sell(price=euros(1000 * number)))
+    shop.buyer.pay(shop.buyer.check_out_cart(cart))
+    cancel(shop, *(one["id"] for one in shop.buyer.orders() if one["seller_id"] == sellers[1].id))
+    wait_for(shop.refunded, [2000])
+    [intent] = shop.stripe.find("payment_intent")
+    shop.restore()
+    keep = "ctl", "restore", "--keep", intent["metadata"]["resalehub_id"], "--admin", shop.node.admin
+    assert "Confirm the restore first" in str(run_program(*keep))
+    printed = shop.confirm()
+    assert all(one.email in printed for one in sellers) and run_program(*keep)[0] == 0
+
+    def available():
+        return [balance(one)[2] for one in sellers]
+
+    wait_for(available, [900, 0, 2700, 3600, 4500, 5400])
+    dispute = shop.stripe.open_dispute(intent)
+    wait_for(available, [0] * 6)
+    shop.stripe.change_dispute(dispute, "won")
+    wait_for(available, [900, 0, 2700, 3600, 4500, 5400])
+
+
+def test_a_buyer_cannot_cancel_an_order_that_was_shipped_after_the_backup(tmp_path):
+    with RestorableMarket(tmp_path, {"safeguards.enabled": True}) as shop:
+        paid = shop.buyer.pay(check_out(shop, 2000))
+        path = f"/v1/orders/{paid['order_ids'][0]}"
+        shop.back_up()
+        shop.seller.ship(paid)
+        shop.restore(days=2)
+        shop.buyer.api.post(path + "/cancel", {}).expect_problem(409, "invalid_transition")
+        shop.confirm()
+        assert run_program("verify", "--admin", shop.node.admin)[0] == 0
+        assert shop.buyer.api.get(path).expect(200)["allowed_actions"] == ["request_cancellation"]
+        wait_for(lambda: [sum(one["subject"].startswith("Have you sent this already?")
+                              for one in person.api.get_all("/v1/notifications"))
+                          for person in (shop.seller, shop.buyer)], [1, 0])
+        shop.seller.ship(paid)
+        assert shop.refunded() == []
+
+
+def test_a_new_refund_that_counts_as_a_lost_one_is_listed(shop):
+    def refund(cents):
+        body = {"order_id": order, "amount": euros(cents)}
+        shop.seller.api.post_with_key("/v1/refunds", body).expect(201)
+
+    [order] = shop.buyer.pay(check_out(shop))["order_ids"]
+    shop.back_up()
+    refund(1000)
+    wait_for(shop.refunded, [1000])
+    shop.restore()
+    refund(2500)
+    shop.confirm()
+    wait_for(shop.refunded, [1000, 1500], seconds=60)
+    assert shop.findings() == [("refund_booked", 1000), ("refund_merged", 1000)]
+
+
+def test_a_lost_charge_says_that_its_checkout_was_paid_again(shop):
+    checkout = check_out(shop)
+    shop.back_up()
+    shop.buyer.pay(checkout)
+    shop.restore()
+    assert "paid this checkout again" not in shop.confirm()
+    shop.buyer.pay(checkout)
+    assert "paid this checkout again" in ctl(shop.node, "restore")
 
 
 def test_a_lost_label_is_listed_and_is_not_bought_again(tmp_path):

@@ -8,7 +8,6 @@ from harness.fake_stripe.steps import onboard
 from harness.operating import ctl
 from harness.payouts import balance, deliver, earn, pay_out, payouts, wait_for
 from harness.restoring import RestorableMarket
-from harness.story import euros
 
 
 @pytest.fixture
@@ -77,23 +76,25 @@ def test_a_transfer_that_the_operator_has_reversed_is_made_again(shop, status, s
     assert shop.findings() == [("payout_reversed", 9000)]
 
 
-def test_the_payout_of_a_lost_sale_is_a_debt_until_it_is_written_off(shop):
+def test_the_payout_of_a_lost_sale_is_a_debt_until_its_charge_is_kept(shop):
+    pending = {"id": deliver(shop.seller, shop.buyer, 30_000)}  # hides the debt from /admin/debts
     shop.back_up()
     earn_and_run_payouts(shop, 20_000)
     wait_for(lambda: sent_to_bank(shop), [27_000])
     shop.restore()
     printed = shop.confirm()
-    wait_for(lambda: balance(shop.seller), (0, 0, -18_000))
+    wait_for(lambda: balance(shop.seller), (27_000, 0, -18_000))
     assert shop.seller.email in printed and shop.findings() == [
         ("charge_without_order", 20_000), ("payout_booked", 27_000), ("seller_overpaid", 18_000)]
 
     lost = shop.stripe.find("payment_intent")[-1]["metadata"]["resalehub_id"]
     ctl(shop.node, "restore", "--keep", lost)
-    shop.operator.post_with_key("/admin/debts/write-off", {
-        "seller_id": shop.seller.id, "amount": euros(18_000)}).expect(200)
+    wait_for(lambda: balance(shop.seller), (27_000, 0, 0))
+    assert shop.seller.email not in ctl(shop.node, "restore")
+    shop.buyer.complete(pending)
     shop.wait_until_at_rest()
     [books] = shop.stripe.check_books()["currencies"]
-    assert (books["income"], books["owed"], sent_to_bank(shop)) == (3000, 0, [27_000])
+    assert (books["income"], books["owed"], sent_to_bank(shop)) == (6000, 27_000, [27_000])
 
 
 @pytest.mark.parametrize("ending", ["answer", "release"])

@@ -8673,7 +8673,7 @@ export interface components {
             currency: string;
         };
         movement_total: {
-            kind: "sale" | "refund" | "refund_reversed" | "postage" | "advertising" | "payout" | "payout_returned" | "write_off" | "extra";
+            kind: "sale" | "refund" | "refund_reversed" | "postage" | "advertising" | "payout" | "payout_returned" | "write_off" | "extra" | "lost_sale";
             count: number;
             commission: components["schemas"]["money"];
             amount: components["schemas"]["money"];
@@ -9939,7 +9939,7 @@ export interface components {
         };
         statement_movement: {
             posted_at: string;
-            kind: "sale" | "refund" | "refund_reversed" | "postage" | "advertising" | "payout" | "payout_returned" | "write_off" | "extra";
+            kind: "sale" | "refund" | "refund_reversed" | "postage" | "advertising" | "payout" | "payout_returned" | "write_off" | "extra" | "lost_sale";
             subject_id: string;
             commission: components["schemas"]["money"];
             amount: components["schemas"]["money"];

@@ -4,6 +4,7 @@
 //
 // Invariant M1: in the end each buyer has paid and each seller has got what the market says, no
 // payment has two charges, every label has its shipment or is listed, and `verify` finds nothing.
+// Each order that awaited its parcel in the backup learns of the restore.
 
 #include <deque>
 
@@ -13,7 +14,7 @@
 #include "actors/money/reconciliation.hpp"
 #include "actors/shipping/shipment.hpp"
 #include "actors/trade/checkout/checkout.hpp"
-#include "actors/trade/order/order.hpp"
+#include "actors/trade/order/order_table.hpp"
 #include "base/encoding/json.hpp"
 #include "tests/simulation/outside_providers.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
@@ -67,6 +68,7 @@ class restore_workload final : public client_workload {
     const std::chrono::days downtime{random_.below(2) == 0 ? 0 : random_.between(1, 40)};
     if (!cluster_.restore(backup_.value(), downtime))
       return report_violation("L1", "the restored cluster does not start");
+    for (const auto& s : read_unsent_orders()) restored_orders_.insert(s.id);
     for (const auto& placed : orders_)  // some people act in the copy
       if (random_.below(4) == 0) play(life_of(placed));
     if (random_.below(2) == 0)
@@ -77,6 +79,7 @@ class restore_workload final : public client_workload {
         {{.at_ms = random_.exponential(200), .machines = {crashing}, .duration_ms = 500}});
     if (!cluster_.confirm_restore()) return report_violation("L2", "the money stays paused");
     settle_findings();
+    check_unsent_orders();
     for (const auto& placed : orders_) play(life_of(placed));
     for (int n = 0; n < 3; ++n) buy([] {});
     cluster_.run_until_true([this] { return idle(); }, 4 * delivery_limit_ns);
@@ -132,6 +135,7 @@ class restore_workload final : public client_workload {
       if (wanted.lines.empty() || random_.below(2) == 0)
         wanted.lines.push_back({quote, random_.between(1, 3)});
     wanted.delivery = {.address = address_};
+    if (random_.below(2) == 0) wanted.terms.safeguards.emplace();
     wanted.sells_labels = true;
     play({step(id, buyer, wanted)}, [=, this] {
       send(step(id, buyer, checkout::complete{"pm_card_visa", milliseconds{20'000}}),
@@ -166,6 +170,22 @@ class restore_workload final : public client_workload {
   }
 
   // -- after the restore --------------------------------------------------------------------------
+
+  std::vector<order::state> read_unsent_orders() {
+    std::vector<order::state> unsent;
+    const auto read = read_market_facts();
+    for (const auto& [id, entity] : read->facts().entities)
+      if (order_id::has_same_kind(id))
+        if (auto s = unpack_trusted<order::state>(entity.audit.state); order::awaits_seller(s))
+          unsent.push_back(std::move(s));
+    return unsent;
+  }
+
+  void check_unsent_orders() {
+    for (const auto& s : read_unsent_orders())
+      if (restored_orders_.contains(s.id) && !s.restored_at)
+        report_violation("M1", to_text(s.id) + " has not learnt of the restore");
+  }
 
   void settle_findings() {
     using reconciliation::finding_kind;
@@ -242,6 +262,7 @@ class restore_workload final : public client_workload {
   std::vector<order::view> orders_;  ///< also those that the restore loses
   std::uint64_t running_scripts_ = 0;
   std::optional<simulated_backup> backup_;
+  std::set<order_id> restored_orders_;
   std::set<std::string> listed_labels_;
 };
 

@@ -1,0 +1,22 @@
+#pragma once
+/// The rules for an order whose parcel may have left after the backup from which the market was
+/// restored. Its sender is asked to report the parcel again. With the safeguards, the sender gets
+/// time for that, and meanwhile the buyer cannot end the order alone. Pure functions for the files
+/// of the order.
+
+#include "actors/trade/order/order_draft.hpp"
+
+namespace resalehub::order {
+
+/// At least this much of the deadline is left after a restore.
+inline constexpr milliseconds time_to_report_parcel_again = std::chrono::days{3};
+
+/// Returns true if the order must not be treated as unsent, although it has no shipment.
+bool may_have_lost_shipment(const state& s);
+/// Refuses to let the buyer end such an order before `note_restore` has reached it.
+refusal check_restore_is_noted(const draft& d);
+
+refusal handle(draft& d, const note_restore& c);
+void apply_event(state& s, const restore_noted& e);
+
+}  // namespace resalehub::order
