@@ -27,18 +27,21 @@ class discarding_listener final : public link_listener {
   void on_join_request(std::string, std::string, std::function<void(std::string)>) override {}
 };
 
-/// Returns times after which data expires within a run. Public events stay if a workload compares
-/// all of them at its end.
-retention_times short_retention_for(const run_options& of) {
+/// Returns true if a workload compares all public events at its end, so that none may expire.
+bool compares_all_events(const run_options& of) {
   constexpr std::array<std::string_view, 6> readers{"auctions", "feed",     "notifications",
                                                     "splits",   "webhooks", "wishes"};
-  const bool keeps_events = std::ranges::find_first_of(of.workloads, readers) != of.workloads.end();
+  return std::ranges::find_first_of(of.workloads, readers) != of.workloads.end();
+}
+
+/// Returns times after which data expires within a run.
+retention_times short_retention() {
   constexpr milliseconds time{1500};
   return {.guest_carts = time,
           .checkouts = time,
           .sign_ins = time,
           .notifications = time,
-          .events = keeps_events ? milliseconds{0} : time};
+          .events = time};
 }
 
 /// Each limit keeps its ordinary value in half of the runs, and has its lowest one in a quarter.
@@ -100,7 +103,8 @@ node_actors_options options_for(const run_options& of) {
     out.limits.move_backlog_bytes_max = 65'536;
   }
   if (of.limits == size_limits::mixed) draw_limits(of, out);
-  if (!of.workloads.empty() && of.seed % 5 == 0) out.limits.retention = short_retention_for(of);
+  if (!of.workloads.empty() && of.seed % 5 == 0) out.limits.retention = short_retention();
+  if (compares_all_events(of)) out.limits.retention.events = milliseconds{0};
   return out;
 }
 

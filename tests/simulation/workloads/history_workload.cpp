@@ -385,9 +385,14 @@ class history_workload final : public client_workload {
   bool bring_to_rest(const audited_entity& entity, std::map<std::string, std::uint64_t>& ends) {
     const auto& id = entity.id;
     if (payout_id::has_same_kind(id)) {
-      const auto phase = state_in<payout::state>(entity).phase;
-      ++ends["payouts " + std::string{resalehub::name_of(phase)}];
-      if (phase == payout::phase::failed)
+      const auto s = state_in<payout::state>(entity);
+      ++ends["payouts " + std::string{resalehub::name_of(s.phase)}];
+      // A payout that has lacked funds for days tries again only every six hours.
+      if (s.waits_until > cluster_.now_at(1) + std::chrono::hours{1}) {
+        advance_clocks(std::chrono::hours{1});
+        return false;
+      }
+      if (s.phase == payout::phase::failed)
         response_of(1, one_in(2) ? step(id, operator_caller, payout::retry{})
                                  : step(id, operator_caller, payout::cancel{}));
     } else if (payout_account_id::has_same_kind(id)) {

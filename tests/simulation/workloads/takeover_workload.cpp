@@ -130,6 +130,9 @@ class takeover_workload final : public client_workload {
   bool can_go_on(const client_response& response) {
     if (!response) return false;
     if (*response) return true;
+    if (cluster_.options().has(fault_class::days) &&
+        response->problem().code == code::reservation_expired)
+      return false;
     // Wrong clocks decide wrongly which reservation is the latest, or end it too early.
     if (!cluster_.options().has(fault_class::clocks))
       report_violation("O5", "the last piece was " + describe_outcome(response));

@@ -214,6 +214,11 @@ class restore_workload final : public client_workload {
     for (const auto& one : outside.charges) {
       if (!charged.insert(one.listed.id).second) return to_text(one.listed.id) + " has two charges";
       excess[one.listed.buyer] += one.kept();
+      // A checkout that is paid again makes orders with the ids of the lost ones.
+      const auto paid = facts.entities.find(one.listed.id);
+      if (paid != facts.entities.end() &&
+          unpack_trusted<payment::state>(paid->second.audit.state).lost_orders)
+        continue;
       for (const auto& back : one.report.refunds)
         if (back.order && back.status == psp::refund_status::succeeded &&
             facts.entities.contains(*back.order))
