@@ -30,8 +30,8 @@ std::string advice_for_finding(finding_kind kind) {
            "were sent and not paid again. Run: resalehub ctl restore --refund ID, or --keep ID";
   if (kind == finding_kind::label_without_shipment)
     return "These labels were bought after the backup. Ask each seller to order the label again "
-           "before the order's deadline, which buys no second one. Void a label whose order is "
-           "lost.";
+           "before the order's deadline, which buys no second one. Void an unused label whose "
+           "order is lost.";
   if (kind == finding_kind::seller_overpaid)
     return "These sellers were paid for sales that are lost or not completed here. The debt ends "
            "when you keep those charges, and when those orders are completed again.";
@@ -147,11 +147,11 @@ result<std::string> settle_lost_order(const ctl_options& options, admin_client& 
       cluster.post("/admin/payments/" + payment + (is_refund ? "/refund" : "/keep") + "-lost-order",
                    "{}", "application/json"));
   if (options.json) return json;
-  return payment +
-         (is_refund
-              ? " is refunded as soon as no chargeback is open."
-              : " is kept. Its listed sellers get their earnings as soon as no chargeback is open. "
-                "The items are on sale again, so ask the sellers to lower their stock.");
+  const auto* effect =
+      is_refund ? " is to be refunded. If it was kept before, its sellers lose their earnings."
+                : " is kept, and its listed sellers get their earnings. Tell them, and ask them to "
+                  "lower their stock.";
+  return payment + effect + " Money that has not arrived yet, or has an open chargeback, waits.";
 }
 
 /// A node of the previous version has no details and no findings.

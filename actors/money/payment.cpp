@@ -204,7 +204,9 @@ decision_result decide_lost_orders(const state& s, lost_order_choice choice, flo
   if (!s.lost_orders)
     return problem{code::invalid_transition, "no restore has lost the orders of this payment"};
   if (has_lost_orders(s, choice)) return decision<event>{};
-  if (has_lost_orders(s, lost_order_choice::refund))
+  const bool is_nothing_left = s.captured > 0 && positions_of(s).front().kept() == 0;
+  if (has_lost_orders(s, lost_order_choice::refund) ||
+      (choice == lost_order_choice::keep && is_nothing_left))
     return problem{code::invalid_transition, "this payment is refunded already"};
   d.add_event(lost_orders_decided{choice});
   d.refund_money_without_order();

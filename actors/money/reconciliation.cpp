@@ -92,7 +92,8 @@ void call_provider(draft& d, const psp::request& wanted, const step& next) {
 
 /// While the orders are marked, the cursor is a position in this list as one digit, followed by the
 /// last key that was read.
-constexpr std::string_view statuses_before_parcel[] = {"paid", "accepted", "returning"};
+constexpr std::string_view marked_order_statuses[] = {"paid", "accepted", "return_requested",
+                                                      "returning", "return_shipped"};
 constexpr std::uint32_t marked_orders_per_page = 100;
 
 std::size_t status_number_of(const state& s) {
@@ -100,7 +101,7 @@ std::size_t status_number_of(const state& s) {
 }
 
 void read_next_orders(draft& d) {
-  const auto status = statuses_before_parcel[status_number_of(d.s)];
+  const auto status = marked_order_statuses[status_number_of(d.s)];
   d.add_effect(read_index_rows({.index = staff_list::index_of(staff_list::subject::orders, status),
                                 .slot = 0,
                                 .after = d.s.cursor.empty() ? "" : d.s.cursor.substr(1),
@@ -171,7 +172,7 @@ void take_answer(draft& d, const list_orders&, const receive_answer& c) {
   page_read read{.cursor = {}, .items = rows->size()};
   if (rows->size() == marked_orders_per_page)
     read.cursor = std::to_string(number) + rows->back().first;
-  else if (number + 1 < std::size(statuses_before_parcel)) read.cursor = std::to_string(number + 1);
+  else if (number + 1 < std::size(marked_order_statuses)) read.cursor = std::to_string(number + 1);
   d.add(read);
 }
 

@@ -336,6 +336,7 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     data.by = role::system;
     feed.add(types["order.cancelled_label_used"], data, std::vector{s.details.seller});
   } else if (is_one_of<restore_noted>(e)) {
+    if (s.phase == phase::return_shipped) return;
     data.amount = s.details.total;
     data.by = role::system;
     feed.add(types["order.restored"], data,

@@ -20,8 +20,22 @@ refusal check_restore_is_noted(const draft& d) {
       .with("from", std::string{name_of(d.s.phase)});
 }
 
+std::int64_t lost_refund_of_return(const state& s) {
+  if (!s.restored_at) return 0;
+  std::int64_t sum = 0;
+  for (const auto& entry : s.history) {
+    if (entry.occurred_at < *s.restored_at) continue;
+    using enum milestone;
+    if (entry.type == refunded_by_provider) sum += entry.amount.value().amount;
+    else if (entry.type == shipped || entry.type == received || entry.type == returned ||
+             entry.type == return_cancelled)
+      return 0;
+  }
+  return sum;
+}
+
 refusal handle(draft& d, const note_restore& c) {
-  const bool awaits_parcel = awaits_seller(d.s) || d.s.phase == phase::returning;
+  const bool awaits_parcel = awaits_seller(d.s) || is_return_open(d.s);
   if (awaits_parcel && d.s.restored_at.value_or(instant{}) < c.restored_at)
     d.add(restore_noted{.restored_at = c.restored_at, .at = d.ctx.now});
   return {};

@@ -15,6 +15,9 @@ inline constexpr milliseconds time_to_report_parcel_again = std::chrono::days{3}
 bool may_have_lost_shipment(const state& s);
 /// Refuses to let the buyer end such an order before `note_restore` has reached it.
 refusal check_restore_is_noted(const draft& d);
+/// Returns the refund that the original market has paid for the return which was open in the
+/// backup. Nobody can refund anything else during a return. It is 0 once that return has ended.
+std::int64_t lost_refund_of_return(const state& s);
 
 refusal handle(draft& d, const note_restore& c);
 void apply_event(state& s, const restore_noted& e);

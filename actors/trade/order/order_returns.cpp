@@ -7,6 +7,7 @@
 #include "actors/trade/order/order_amounts.hpp"
 #include "actors/trade/order/order_draft.hpp"
 #include "actors/trade/order/order_labels.hpp"
+#include "actors/trade/order/order_restore.hpp"
 #include "actors/trade/order/withdrawal.hpp"
 
 namespace resalehub::order {
@@ -131,8 +132,11 @@ refusal handle(draft& d, const receive_return& c) {
     e.latest.items = arrived;
     d.add(std::move(e));
   }
+  auto amount = refund_for_items(d.s, arrived);
+  // The refund for the last items is all that is left, so it has counted a lost one already.
+  if (arrived != unrefunded_items(d.s)) amount -= std::min(amount, lost_refund_of_return(d.s));
   d.advance(milestone::returned);
-  refund_items(d, arrived, refund_for_items(d.s, arrived), c.body.restock, refund_cause::returned);
+  refund_items(d, arrived, amount, c.body.restock, refund_cause::returned);
   rest.items = without(rest.items, arrived);
   const bool is_incomplete = !rest.items.empty();
   rest.items = together(rest.items, rest.declined);

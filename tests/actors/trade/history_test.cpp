@@ -27,6 +27,7 @@ std::vector<std::pair<entity_id, Command>> every_admitted_command(const State& s
                                        nth<dispute_id>(1),
                                        nth<shipment_id>(1),
                                        nth<approval_id>(1),
+                                       nth<reconciliation_id>(1),
                                        nth<departure::departure_id>(1),
                                        nth<departure::departure_id>(2)};
   std::vector<std::pair<entity_id, Command>> all;

@@ -8,7 +8,7 @@ from harness.fake_sendcloud import FakeSendcloud
 from harness.fake_stripe.steps import attention
 from harness.node import run_program
 from harness.operating import ctl
-from harness.parcels import Parcel
+from harness.parcels import SENDER, Parcel
 from harness.payouts import balance, wait_for
 from harness.restoring import RestorableMarket
 from harness.story import CARD, CARD_WITH_SECOND_STEP, euros
@@ -105,7 +105,7 @@ def test_a_person_refunds_or_keeps_each_charge_whose_order_is_lost(shop):
     cancel(shop, *shop.buyer.pay(check_out(shop, 4000))["order_ids"])
     wait_for(shop.refunded, [4000])
     intents = shop.stripe.find("payment_intent")
-    known, unsent, sent, _ = (one["metadata"]["resalehub_id"] for one in intents)
+    known, unsent, sent, repaid = (one["metadata"]["resalehub_id"] for one in intents)
     shop.restore(days=2)
     printed = shop.confirm()
     wait_for(lambda: [attention(shop.market, one) for one in intents],
@@ -119,7 +119,8 @@ def test_a_person_refunds_or_keeps_each_charge_whose_order_is_lost(shop):
     for _ in range(2):
         ctl(shop.node, "restore", "--refund", unsent)
         ctl(shop.node, "restore", "--keep", sent)
-    for refused in ("--refund", known), ("--keep", unsent), ("--refund", shop.buyer.id):
+    for refused in (("--refund", known), ("--keep", unsent), ("--keep", repaid),
+                    ("--refund", shop.buyer.id)):
         assert run_program("ctl", "restore", *refused, "--admin", shop.node.admin)[0] == 1
     wait_for(lambda: (shop.refunded(), shop.operator.get_all("/admin/payments")),
              ([4000, 2000], []))
@@ -145,7 +146,8 @@ def test_each_seller_of_a_kept_charge_earns_what_the_buyer_has_not_got_back(shop
     wait_for(shop.refunded, [2000])
     [intent] = shop.stripe.find("payment_intent")
     shop.restore()
-    keep = "ctl", "restore", "--keep", intent["metadata"]["resalehub_id"], "--admin", shop.node.admin
+    lost = intent["metadata"]["resalehub_id"]
+    keep = "ctl", "restore", "--keep", lost, "--admin", shop.node.admin
     assert "Confirm the restore first" in str(run_program(*keep))
     printed = shop.confirm()
     assert all(one.email in printed for one in sellers) and run_program(*keep)[0] == 0
@@ -176,6 +178,38 @@ def test_a_buyer_cannot_cancel_an_order_that_was_shipped_after_the_backup(tmp_pa
                           for person in (shop.seller, shop.buyer)], [1, 0])
         shop.seller.ship(paid)
         assert shop.refunded() == []
+
+
+def test_a_return_that_arrived_after_the_backup_is_refunded_once(shop):
+    def act(person, action, body):
+        person.api.post(f"/v1/orders/{order}/{action}", body).expect(200)
+
+    def send_one_piece_back():
+        piece = [{"line_id": "1", "quantity": 1}]
+        act(shop.buyer, "request-return", {"reason": "Damaged.", "lines": piece})
+        act(shop.seller, "approve-return", {"address": SENDER})
+        act(shop.buyer, "ship-return", {"carrier": "DHL"})
+
+    def receive_it():
+        act(shop.seller, "receive-return", {"restock": True})
+        shop.wait_until_at_rest()
+
+    paid = shop.buyer.buy(shop.seller.sell(price=euros(3000), quantity=3), 3)
+    [order] = paid["order_ids"]
+    shop.seller.ship(paid)
+    shop.buyer.receive({"id": order})
+    send_one_piece_back()
+    shop.back_up()
+    receive_it()
+    wait_for(shop.refunded, [3000])
+    shop.restore(days=1)
+    shop.confirm()
+    shop.wait_until_at_rest()
+    receive_it()
+    wait_for(lambda: (shop.refunded(), balance(shop.seller)), ([3000], (5400, 0, 0)))
+    send_one_piece_back()
+    receive_it()
+    wait_for(lambda: (shop.refunded(), balance(shop.seller)), ([3000, 3000], (2700, 0, 0)))
 
 
 def test_a_new_refund_that_counts_as_a_lost_one_is_listed(shop):
