@@ -60,11 +60,10 @@ using decision_result = result<decision<event>>;
 decision_result handle(const state& s, const start& c, const context& ctx, flow& d) {
   if (s.lost_orders) d.report_to_checkout();
   if (s.phase != phase::absent) return d.finish();
-  d.add_event(started{.id = payment_id{ctx.self},
-                      .checkout = checkout_id{ctx.caller},
-                      .details = c.details,
-                      .at = ctx.now});
-  d.send_step({.kind = step_kind::authorize});
+  d.begin({.id = payment_id{ctx.self},
+           .checkout = checkout_id{ctx.caller},
+           .details = c.details,
+           .at = ctx.now});
   return d.finish();
 }
 

@@ -1,6 +1,7 @@
 #include "actors/money/payment_flow.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "actors/entity/channels.hpp"
 #include "actors/entity/row_key.hpp"
@@ -54,14 +55,20 @@ psp::authorize make_authorization(const state& s, const context& ctx) {
                          .method = s.details.method,
                          .checkout_id = s.checkout,
                          .refuses_debit = s.details.refuses_debit,
-                         .extra = s.details.extra,
-                         .sales = s.details.sales};
+                         .extra = s.details.extra};
   if (has_format<9>(ctx.format)) request.buyer = s.details.buyer;
   if (request.extra) return request;
   auto& numbers = request.orders.emplace();
   for (const auto& one : s.details.shares)
     if (one.order) numbers += (numbers.empty() ? "" : ", ") + order_number_of(*one.order);
   return request;
+}
+
+call_port make_provider_call(const state& s, const psp::request& request, const step& which) {
+  return {.port = std::string{psp::port},
+          .key = to_text(s.id),
+          .request = packed(request),
+          .tag = packed(which)};
 }
 
 bool has_ended_unpaid(const state& s) {
@@ -143,6 +150,15 @@ bool flow::try_transition(Event e) {
   return is_allowed;
 }
 
+void flow::begin(started e) {
+  auto sales = std::exchange(e.details.sales, {});
+  add_event(std::move(e));
+  auto request = make_authorization(current_, ctx_);
+  request.sales = std::move(sales);
+  decision_.effects.emplace_back(
+      make_provider_call(current_, std::move(request), {.kind = step_kind::authorize}));
+}
+
 void flow::request_capture() {
   if (try_transition(capture_requested{})) send_step({.kind = step_kind::capture});
 }
@@ -189,10 +205,7 @@ void flow::send_step(const step& which) {
         send_to(*current_.details.shares[which.number].order, report, packed(which)));
   }
   if (const auto request = request_for(which))
-    decision_.effects.emplace_back(call_port{.port = std::string{psp::port},
-                                             .key = to_text(current_.id),
-                                             .request = packed(*request),
-                                             .tag = packed(which)});
+    decision_.effects.emplace_back(make_provider_call(current_, *request, which));
 }
 
 void flow::repeat_later(step which) {

@@ -65,6 +65,9 @@ class flow {
   void take_report(psp::report report, const step& cause);
   /// Stores a new or changed chargeback. Divides its money again if that or its order has changed.
   void store_chargeback(const psp::chargeback_report& reported, std::optional<order_id> order);
+  /// Starts the payment and its authorisation. Only that call has the sales, because storing them
+  /// would enlarge every purchase. The outbox repeats it unchanged until the provider has answered.
+  void begin(started e);
   void end_fraud_warning();
   /// Refunds what is left of a late payment, or of lost orders if a person has decided so.
   void refund_money_without_order();

@@ -277,6 +277,7 @@ class charge_decision {
 
   void begin(psp::authorize c) {
     c.orders.reset();  // the sandbox has no page that would show them
+    c.sales.reset();
     c.buyer.reset();
     add(requested{.id = charge_id{ctx_.self}, .charge = c});
     if (is_debit_refused(s_)) return add(declined{});
