@@ -97,10 +97,6 @@ std::vector<std::string> workloads_for(bug which) {
     case checksums_ignored: return {"bad_disk", "registers"};
     case channels_not_repeated:
     case leaderships_alike: return {"watchers"};
-    case records_expire_by_calendar: return {"outbox"};
-    case repeated_call_unmarked:
-    case lost_refund_ignored:
-    case lost_transfer_ignored: return {"restores"};
     case clock_unguarded: return {"deadlines"};
     case backup_misses_erasures: return {"backups", "timers"};
     case list_misses_waiting_rows:
