@@ -17,7 +17,8 @@ std::int64_t unreturned_amount(const state& s) {
   return std::max<std::int64_t>(whole.kept() - whole.submitted, 0);
 }
 
-/// Nobody can tell whether a partial refund that was asked of the restored market repeats `lost`.
+/// Returns true if the order asked for a partial refund between the restore and the booking of
+/// `lost`. The payment has counted that request as a repetition, which a person must check.
 bool may_have_replaced_new_refund(const state& s, const refund& lost, instant restored_at) {
   const auto share = positions_of(s).at(share_number(s, lost.order));
   return share.kept() > share.submitted + share.waiting &&

@@ -1,6 +1,6 @@
 #pragma once
 /// Brings a restored market into agreement with its providers; each confirmed restore has one such
-/// entity. It tells the orders that await a parcel of the restore. Then it lists what has changed
+/// entity. It marks unsent orders and open returns as restored. Then it lists what has changed
 /// at the providers since the backup, page by page, and lets each payment, payout and shipment book
 /// its part. The next page follows when all have answered. After the last one it tells the
 /// controller to release the money. Each booking, and each matter for a person, is stored as a row.

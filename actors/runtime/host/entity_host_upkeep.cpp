@@ -75,7 +75,7 @@ void entity_host::fire_timer(std::string key, std::string command) {
     return timers_.postpone(std::move(key), now + circuit_breaker::pause);
   const auto* kind = ports_.kinds(request.to.kind);
   if (kind != nullptr && is_timer_held(*kind, timer.due, ports_)) {
-    // The second pause is the time to fire all timers that have waited.
+    // Audits wait twice as long as this timer, so that all held timers have fired by then.
     scans_.excuse_timers_until(now + 2 * held_timer_pause);
     return timers_.postpone(std::move(key), now + held_timer_pause);
   }

@@ -13,10 +13,12 @@ inline constexpr milliseconds time_to_report_parcel_again = std::chrono::days{3}
 
 /// Returns true if the order must not be treated as unsent, although it has no shipment.
 bool may_have_lost_shipment(const state& s);
-/// Refuses to let the buyer end such an order before `note_restore` has reached it.
+/// Refuses the buyer's cancellation or withdrawal of an unsent order with the safeguards, from a
+/// restore until `note_restore` arrives.
 refusal check_restore_is_noted(const draft& d);
 /// Returns the refund that the original market has paid for the return which was open in the
-/// backup. Nobody can refund anything else during a return. It is 0 once that return has ended.
+/// backup. An order allows no other refund during a return, so every refund that the provider has
+/// reported since the latest restore counts. Returns 0 once that return has ended.
 std::int64_t lost_refund_of_return(const state& s);
 
 refusal handle(draft& d, const note_restore& c);

@@ -26,7 +26,7 @@ struct restore_finding {
   reconciliation::finding found;
   bool needs_person;  ///< false again once a charge without an order is refunded or kept
   std::optional<std::string> email = {};  ///< of the person, if the finding needs somebody
-  /// One for each sale in that case. It is empty if the seller's account is lost.
+  /// While `needs_person`, one for each of `found.sales`; empty if that seller's account is lost.
   std::vector<std::string> seller_emails = {};
 };
 RESALEHUB_DESCRIBE(restore_finding, found, needs_person, email, seller_emails)
