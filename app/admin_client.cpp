@@ -31,7 +31,7 @@ struct restore_finding_page {
 };
 RESALEHUB_DESCRIBE(restore_finding_page, data, page)
 
-constexpr std::size_t restore_findings_max = 10'000;
+constexpr std::size_t listed_pages_max = 100;
 constexpr std::size_t response_bytes_max = 64u << 20;
 
 problem problem_from_response(const client_response& response) {
@@ -174,17 +174,36 @@ result<parsed_json<restore_details>> admin_client::read_restore_details() {
   return fetch<restore_details>({"GET", "/admin/restore/details", ""});
 }
 
-result<std::vector<restore_finding>> admin_client::list_restore_findings() {
-  std::vector<restore_finding> all;
-  for (std::string after; all.size() < restore_findings_max;) {
-    TRY(read,
-        fetch<restore_finding_page>({"GET", "/admin/restore/findings?limit=100" + after, ""}));
-    all.insert(all.end(), read.value.data.begin(), read.value.data.end());
-    const auto cursor = foreign_json::parse(read.json).text("/page/next_cursor");
+result<std::vector<std::string>> admin_client::read_pages(const std::string& path) {
+  std::vector<std::string> pages;
+  for (std::string query = "?limit=100"; pages.size() < listed_pages_max;) {
+    TRY(json, get(path + query));
+    const auto cursor = foreign_json::parse(json).text("/page/next_cursor");
+    pages.push_back(std::move(json));
     if (cursor.empty()) break;
-    after = "&cursor=" + percent_encode(cursor);
+    query = "?limit=100&cursor=" + percent_encode(cursor);
+  }
+  return pages;
+}
+
+result<std::vector<restore_finding>> admin_client::list_restore_findings() {
+  TRY(pages, read_pages("/admin/restore/findings"));
+  std::vector<restore_finding> all;
+  for (const auto& json : pages) {
+    TRY(page, from_json<restore_finding_page>(json));
+    all.insert(all.end(), page.data.begin(), page.data.end());
   }
   return all;
+}
+
+result<std::set<std::string>> admin_client::list_lost_charges() {
+  TRY(pages, read_pages("/admin/payments"));
+  std::set<std::string> ids;
+  for (const auto& json : pages)
+    for (const auto& payment : foreign_json::parse(json).items("/data"))
+      for (const auto& reason : payment.items("/attention"))
+        if (reason.text("") == "order_lost") ids.insert(payment.text("/id"));
+  return ids;
 }
 
 result<parsed_json<encrypted_backup_part>> admin_client::read_backup(

@@ -5,6 +5,7 @@
 /// sentence for the operator.
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -108,8 +109,10 @@ class admin_client {
   result<parsed_json<restore_status>> read_restore();
   result<parsed_json<restore_status>> confirm_restore();
   result<parsed_json<restore_details>> read_restore_details();
-  /// Returns at most 10,000.
+  /// These two read at most 10,000 items.
   result<std::vector<restore_finding>> list_restore_findings();
+  /// Returns the ids of the undecided charges without an order, whichever restore has found them.
+  result<std::set<std::string>> list_lost_charges();
   /// These two concern only the node that answers.
   result<parsed_json<purge_status>> start_purge();
   result<parsed_json<purge_status>> read_purge();
@@ -122,6 +125,7 @@ class admin_client {
     std::string content_type = "application/json";
   };
 
+  result<std::vector<std::string>> read_pages(const std::string& path);
   result<std::string> find_account_path(const std::string& email);
   result<std::string> send(const admin_request& request);
   problem explain(problem refusal, const admin_request& request);

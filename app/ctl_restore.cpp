@@ -63,7 +63,22 @@ void add_open_finding(const restore_finding& one, std::vector<text_row>& rows) {
   }
 }
 
+/// The findings are those of the latest restore alone.
+std::string describe_earlier_charges(std::set<std::string> undecided,
+                                     const std::vector<restore_finding>& findings) {
+  for (const auto& one : findings)
+    if (one.found.kind == finding_kind::charge_without_order)
+      undecided.erase(to_text(one.found.subject_id.value()));
+  if (undecided.empty()) return {};
+  std::string text =
+      "\nThese charges without an order are left from an earlier restore. See each with resalehub "
+      "ctl inspect ID, and run: resalehub ctl restore --refund ID, or --keep ID";
+  for (const auto& id : undecided) text += '\n' + id;
+  return text;
+}
+
 result<std::string> describe_findings(admin_client& cluster) {
+  TRY(undecided, cluster.list_lost_charges());
   TRY(all, cluster.list_restore_findings());
   std::vector<text_row> booked;
   std::map<finding_kind, std::vector<text_row>> open;
@@ -78,7 +93,7 @@ result<std::string> describe_findings(admin_client& cluster) {
             format_table(head, booked);
   for (const auto& [kind, rows] : open)
     text += '\n' + advice_for_finding(kind) + '\n' + format_table(head, rows);
-  return text;
+  return text + describe_earlier_charges(std::move(undecided), all);
 }
 
 std::string describe_reused_invoices(const std::vector<std::string>& months) {

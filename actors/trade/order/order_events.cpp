@@ -187,7 +187,7 @@ constexpr auto types = make_event_types<event_data>(
         {"order.address_refused", "The carrier does not accept the buyer's address."},
         {"order.ship_reminded", "The seller has not shipped or handed over an order yet."},
         {"order.restored",
-         "A restore may have lost that a parcel was sent. Only its sender gets this."},
+         "After a restore, a sent parcel must be reported again. Only its sender gets this."},
         {"order.delivered", "An order was delivered."},
         {"order.receipt_reminded", "An order will soon count as received."},
         {"order.received", "The buyer has received an order."},

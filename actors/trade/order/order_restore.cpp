@@ -42,7 +42,8 @@ refusal handle(draft& d, const note_restore& c) {
 }
 
 void apply_event(state& s, const restore_noted& e) {
-  s.restored_at = e.restored_at;
+  // A return must still count the refund that an earlier restore has found.
+  if (!is_return_open(s) || lost_refund_of_return(s) == 0) s.restored_at = e.restored_at;
   if (!s.details.terms.safeguards) return;
   if (s.phase == phase::paid) s.phase = phase::accepted;
   if (s.deadline) s.deadline = std::max(*s.deadline, e.at + time_to_report_parcel_again);

@@ -18,7 +18,7 @@ bool may_have_lost_shipment(const state& s);
 refusal check_restore_is_noted(const draft& d);
 /// Returns the refund that the original market has paid for the return which was open in the
 /// backup. An order allows no other refund during a return, so every refund that the provider has
-/// reported since the latest restore counts. Returns 0 once that return has ended.
+/// reported since `restored_at` counts. Returns 0 once that return has ended.
 std::int64_t lost_refund_of_return(const state& s);
 
 refusal handle(draft& d, const note_restore& c);

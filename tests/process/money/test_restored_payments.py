@@ -180,7 +180,29 @@ def test_a_buyer_cannot_cancel_an_order_that_was_shipped_after_the_backup(tmp_pa
         assert shop.refunded() == []
 
 
-def test_a_return_that_arrived_after_the_backup_is_refunded_once(shop):
+def restore_again(shop):
+    """The day keeps the earlier changes out of what the providers are asked for."""
+    shop.stripe.advance(1)
+    shop.back_up()
+    shop.restore()
+    return shop.confirm()
+
+
+def test_an_undecided_charge_is_still_listed_after_a_second_restore(shop):
+    shop.back_up()
+    shop.buyer.pay(check_out(shop))
+    shop.restore()
+    assert "earlier restore" not in shop.confirm()
+    [intent] = shop.stripe.find("payment_intent")
+    lost = intent["metadata"]["resalehub_id"]
+    assert lost in restore_again(shop).splitlines()
+    ctl(shop.node, "restore", "--refund", lost)
+    wait_for(shop.refunded, [5000])
+    assert lost not in ctl(shop.node, "restore")
+
+
+@pytest.mark.parametrize("restores", [1, 2])
+def test_a_return_that_arrived_after_the_backup_is_refunded_once(shop, restores):
     def act(person, action, body):
         person.api.post(f"/v1/orders/{order}/{action}", body).expect(200)
 
@@ -204,6 +226,8 @@ def test_a_return_that_arrived_after_the_backup_is_refunded_once(shop):
     wait_for(shop.refunded, [3000])
     shop.restore(days=1)
     shop.confirm()
+    if restores == 2:
+        restore_again(shop)
     shop.wait_until_at_rest()
     receive_it()
     wait_for(lambda: (shop.refunded(), balance(shop.seller)), ([3000], (5400, 0, 0)))
