@@ -14,6 +14,11 @@ namespace {
 /// the other nodes must outvote a steady clock for this long.
 constexpr milliseconds outvoted_for_min{3000};
 
+/// Until a majority has agreed, the reading of the last peer stays under this number when that peer
+/// disconnects. Otherwise a leader would trust its disputed clock as soon as it is alone, and its
+/// decisions would be committed when the peer returns.
+constexpr std::uint32_t departed_peer = 0;
+
 void log_jump(milliseconds by) {
   log_event(log_level::error, "clock_jumped",
             {{"seconds", by.count() / 1000},
@@ -129,12 +134,17 @@ void clock_guard::on_connected(std::uint32_t peer) {
 }
 
 void clock_guard::on_disconnected(std::uint32_t peer) {
-  peers_.erase(peer);
+  const auto gone = peers_.extract(peer);
+  const auto has_reading = [](const auto& entry) { return entry.second.base != no_base; };
+  if (!is_confirmed_ && gone && gone.mapped().base != no_base &&
+      std::ranges::none_of(peers_, has_reading))
+    peers_[departed_peer] = gone.mapped();
   update();
 }
 
 void clock_guard::on_reading(std::uint32_t peer, const std::optional<clock_reading>& reading) {
   if (!reading) return on_disconnected(peer);
+  peers_.erase(departed_peer);
   peers_[peer] = {.base = reading->wall.unix_ms - monotonic_us() / 1000,
                   .has_jumped = reading->has_jumped};
   update();
@@ -149,6 +159,7 @@ void clock_guard::update() {
   else if (majority) follow_majority(*majority, own);
   else if (are_close(own, agreed_base_)) agreed_base_ = own;
   is_confirmed_ = is_confirmed_ || majority;
+  if (is_confirmed_) peers_.erase(departed_peer);
   end_hold_if_settled();
 
   const auto next = compare_with_peers(own);

@@ -93,6 +93,20 @@ TEST_CASE("a node that starts with a wrong clock decides nothing until a majorit
   CHECK(node.guard.now() == node.true_time());
 }
 
+TEST_CASE("a clock that no majority has confirmed is not trusted when its last peer leaves") {
+  guarded_node node{5, GENERATE(values({-a_month, 0ms}))};
+  node.receive(2);
+  node.guard.on_disconnected(2);
+  node.offset = -a_month;
+  node.guard.on_connected(2);
+  node.guard.on_disconnected(2);
+  CHECK(node.guard.state() == clock_state::disputed);
+  SECTION("it is corrected") { node.offset = 0ms; }
+  SECTION("another peer agrees with it") { node.receive(3, -a_month); }
+  node.run_for(50ms);
+  CHECK(node.guard.state() == clock_state::right);
+}
+
 TEST_CASE("a confirmed clock stays right beside one wrong peer, and beside late readings") {
   guarded_node node{3};
   node.receive(2);
