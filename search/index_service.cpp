@@ -35,6 +35,21 @@ problem not_leading_problem() {
   return {code::shard_unavailable, "the leader or the slots of a partition have changed"};
 }
 
+/// Returns true if a token names a partition from a split that the plan of the search may not know.
+/// No part would wait for that token, and a deposed leader of the source would answer with old
+/// rows.
+bool may_miss_added_partition(const search_part<request>& part, const shared_partition_map& known) {
+  return std::ranges::any_of(part.wanted.min_commits, [&](const commit_token& commit) {
+    if (commit.partition < known.initial_count()) return false;
+    const auto map = known.current();
+    const auto has_slots = [&](keys::partition_number partition, slot_range slots) {
+      return partition < map->ranges.size() && map->ranges[partition] == slots;
+    };
+    return commit.partition >= map->ranges.size() ||
+           !std::ranges::equal(part.partitions, part.slots, has_slots);
+  });
+}
+
 }  // namespace
 
 index_service::index_service(const index_ports& ports, std::size_t searches_max)
@@ -219,7 +234,8 @@ void index_service::respond_or_wait(waiting_search waiting) {
 result<std::uint64_t> index_service::prepare_search(const local_search& part) {
   if (part.deadline <= ports_.clock.steady_now())
     return problem{code::deadline_exceeded, "the search was not served in time"};
-  if (!is_readable(part)) return not_leading_problem();
+  if (!is_readable(part) || may_miss_added_partition(part, ports_.map))
+    return not_leading_problem();
   if (!is_built()) return building_problem();
   // Read the positions before taking the changes, which then reach at least as far.
   std::uint64_t index_seq = 0;

@@ -162,6 +162,20 @@ TEST_CASE_METHOD(indexed_store, "a search waits for its commit token, but not fo
   CHECK(invented->rows.value().problem().meta.at(0) == meta_entry{"lag", 8});
 }
 
+TEST_CASE_METHOD(indexed_store,
+                 "a node that has missed a split refuses the new partition's token") {
+  start();
+  const auto response = send({.min_commits = {{2, 1}}});
+  if (GENERATE(false, true)) {  // the map arrives after the search was planned
+    auto split = *map.current();
+    split.version = 2;
+    split.ranges.push_back({30'000, std::exchange(split.ranges[1].end, 30'000)});
+    map.update(split);
+  }
+  run();
+  CHECK(response->rows.value().problem().code == code::shard_unavailable);
+}
+
 TEST_CASE_METHOD(indexed_store, "searches are refused beyond the limit and by a former leader") {
   start();
   const auto first = send({});
