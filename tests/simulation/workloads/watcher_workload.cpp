@@ -134,7 +134,9 @@ class watcher_workload final : public client_workload {
     watcher = std::make_shared<subscription>(subscription{cluster_.at(at).generation});
     node.actors().broadcast().listen(listing_channel(one.id),
                                      [this, &one, watcher] { catch_up(one, watcher); });
-    node.watchers.on_push = [this, at](const push& change) {
+    if (!followed_processes_.emplace(at, watcher->generation).second) return;
+    node.watchers.on_push = [this, at, of_others = node.watchers.on_push](const push& change) {
+      of_others(change);
       for (auto& each : listings_)
         if (each.watchers.contains(at) && change.channel == listing_channel(each.id))
           each.watchers[at]->pushed.insert(change.sequence);
@@ -154,6 +156,7 @@ class watcher_workload final : public client_workload {
   }
 
   std::vector<watched_listing> listings_;
+  std::set<std::pair<machine_number, std::uint64_t>> followed_processes_;
   std::size_t published_ = 0;
 };
 

@@ -157,7 +157,8 @@ class auction_workload final : public client_workload {
         std::exchange(generation_, cluster_.at(1).generation) != cluster_.at(1).generation) {
       auto& node = *cluster_.at(1).running;
       node.actors().broadcast().listen(listing_channel(id_), [] {});
-      node.watchers.on_push = [this](const push& change) {
+      node.watchers.on_push = [this, of_others = node.watchers.on_push](const push& change) {
+        of_others(change);
         check_secrecy({}, "a push", change.body);
         count("pushes");
       };
