@@ -24,6 +24,17 @@ class rows_without_controller final : public write_visitor {
   const std::string controller_ = keys::entity_record_key(0, controller_id());
 };
 
+bool has_keyed_client_request(std::string_view bytes) {
+  const auto is_of_client = [](const remote_request& one) {
+    return one.mode == request_mode::keyed && !one.day;
+  };
+  const auto message = decode_node_message(bytes);
+  if (!message) return false;
+  if (const auto* one = std::get_if<remote_request>(&*message)) return is_of_client(*one);
+  const auto* batch = std::get_if<remote_requests>(&*message);
+  return batch != nullptr && std::ranges::any_of(batch->requests, is_of_client);
+}
+
 }  // namespace
 
 void simulated_cluster::skip_time(milliseconds time) {
@@ -38,6 +49,8 @@ void simulated_cluster::pass_days(const fault& one) {
   if (open_setup_requests > 0) return;
   ++counts_["absences of days"];
   skip_time(std::chrono::days{one.strength});
+  // A client's key lasts for a day. Only copies of deliveries must be harmless at any age.
+  network_.expire_late_messages(has_keyed_client_request);
 }
 
 outside_providers& simulated_cluster::use_outside_providers() {

@@ -29,6 +29,7 @@ struct network::side {
   struct kept {
     identity from;
     std::uint64_t to_process = 0;
+    virtual_ns connection_opened_at = 0;
     std::string message;
   };
 
@@ -56,6 +57,7 @@ struct network::link {
 
   side ends[2];
   phase state = phase::idle;
+  virtual_ns opened_at = 0;
   std::uint64_t generation = 0;  ///< counts connections; events of an earlier one are ignored
   int ends_to_notify = 0;        ///< sides that have not noticed yet that the connection closed
 };
@@ -192,6 +194,7 @@ void network::dial(link& of) {
 void network::establish(link& of) {
   ++of.generation;
   of.state = link::phase::up;
+  of.opened_at = time_.now();
   const virtual_ns reported_at[2] = {time_.now(), time_.now() + draw_travel_time(of, 0)};
   for (int index = 0; index < 2; ++index) {
     auto& one = of.ends[index];
@@ -231,6 +234,7 @@ void network::deliver_late_messages(link& of, int from, virtual_ns opened) {
       if (of.generation != generation || kept.to_process != receiver.process ||
           !is_running(receiver))
         return;
+      if (kept.connection_opened_at < expired_before_ && can_expire_(kept.message)) return;
       ++counts_.late;
       const auto peer = of.ends[from].machine;
       log_.note({time_.now(), receiver.machine, "arrived late", peer, kept.message.size(),
@@ -282,7 +286,7 @@ void network::keep_for_late_delivery(link& of, int from) {
   constexpr std::size_t late_max = 64;
   const auto keep = [&](std::string& message, std::uint32_t per_million) {
     if (sender.late.size() >= late_max || !sender.fault_random.chance(per_million)) return false;
-    sender.late.push_back({sender.who, receiver.process, std::move(message)});
+    sender.late.push_back({sender.who, receiver.process, of.opened_at, std::move(message)});
     return true;
   };
   for (auto& message : sender.recent) keep(message, state.duplication_per_million);
@@ -472,6 +476,11 @@ void network::resume(machine_number machine) {
   for (auto& notification : there.pending_notifications) time_.after(0, std::move(notification));
   there.pending_notifications.clear();
   update_blocked_links();
+}
+
+void network::expire_late_messages(std::function<bool(std::string_view)> matches) {
+  expired_before_ = time_.now();
+  can_expire_ = std::move(matches);
 }
 
 void network::heal() {

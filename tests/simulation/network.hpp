@@ -91,6 +91,8 @@ class network {
   /// everything when it resumes.
   void pause(machine_number machine);
   void resume(machine_number machine);
+  /// Messages that match do not arrive late if their connection was opened before this call.
+  void expire_late_messages(std::function<bool(std::string_view)> matches);
   /// Ends all faults and pauses.
   void heal();
   void end_outliers() { options_.travel_time.tail_per_million = 0; }
@@ -132,6 +134,8 @@ class network {
   network_options options_;
   network_faults network_faults_;
   network_counts counts_;
+  virtual_ns expired_before_ = 0;
+  std::function<bool(std::string_view)> can_expire_;
   std::map<machine_number, std::unique_ptr<attached_machine>> attached_machines_;
   std::map<std::pair<machine_number, machine_number>, std::unique_ptr<link>> links_;
 };

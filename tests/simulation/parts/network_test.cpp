@@ -207,6 +207,19 @@ TEST_CASE("late messages of a broken connection arrive after the next one opened
   CHECK(w.simulated_network.counts().late == 1);
 }
 
+TEST_CASE("only matching late messages of earlier connections expire") {
+  connected_machines w;
+  w.begin(fault_kind::late_delivery, 30'000, 1'000'000);
+  w.simulated_network.expire_late_messages([](std::string_view one) { return one == "key"; });
+  CHECK(w.send("other"));
+  for (const auto* expected : {"-1 +1/1 other ", "-1 +1/1 key "}) {
+    CHECK(w.send("key"));
+    w.begin(fault_kind::reset, 0);
+    w.pass(10'000);
+    CHECK(w.at(2) == expected);
+  }
+}
+
 TEST_CASE("duplicated messages arrive again, but only in a later connection") {
   connected_machines w;
   w.begin(fault_kind::duplication, 20'000, 1'000'000);
