@@ -5,7 +5,7 @@ mod membership;
 mod ready;
 mod start;
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use prost::Message as _;
 use raft::prelude::{Message, MessageType, RawNode};
@@ -22,6 +22,9 @@ pub struct Group {
     election_ticks: usize,
     /// Ticks since the leader has last sent something that makes a heartbeat needless.
     quiet_ticks: usize,
+    /// The members that have responded to this leader within an election timeout, each with the
+    /// ticks since then. raft-rs clears its own flag `recent_active` at every check of the quorum.
+    responders: BTreeMap<u64, usize>,
     stored_term: u64,
     stored_vote: u64,
     stored_commit: u64,
@@ -57,6 +60,7 @@ impl Group {
             history: History::default(),
             election_ticks: config.election_tick,
             quiet_ticks: 0,
+            responders: BTreeMap::new(),
             stored_term,
             stored_vote,
             stored_commit,
@@ -95,6 +99,10 @@ impl Group {
         let earlier = raft.msgs.len();
         raft.tick();
         raft.msgs.truncate(earlier);
+        self.responders.retain(|_, ticks| {
+            *ticks += 1;
+            *ticks < raft.election_timeout()
+        });
         self.quiet_ticks += 1;
         if self.quiet_ticks >= raft.heartbeat_timeout() {
             self.quiet_ticks = 0;
@@ -129,9 +137,22 @@ impl Group {
         if self.needs_first_snapshot() && message.msg_type == MessageType::MsgAppend as i32 {
             refuse_entries(&mut message);
         }
+        self.note_response(&message);
         // An error means that the sender is not a member. It gets no response.
         let _ = self.core.step(message);
         finding
+    }
+
+    fn note_response(&mut self, message: &Message) {
+        let is_response = matches!(
+            message.get_msg_type(),
+            MessageType::MsgAppendResponse | MessageType::MsgHeartbeatResponse
+        );
+        if !self.is_leader() {
+            self.responders.clear();
+        } else if is_response && message.term == self.term() {
+            self.responders.insert(message.from, 0);
+        }
     }
 
     /// Returns true for a replica that was just added. It does not know the members, and the log

@@ -316,6 +316,26 @@ TEST_CASE("a group with more than 2^32 entries gives a returning node a higher m
   CHECK(returned.one.member() == first);
 }
 
+TEST_CASE("a follower counts as active at every tick, until it stops responding") {
+  const stored_membership both{.members = {.voters = {source, make_member_number(2, 1)}},
+                               .index = 1};
+  lone_replica leader(1, both), follower(2, both);
+  const auto is_follower_active = [&] {
+    const auto report = leader.one.make_group_report();
+    return report && report->active.size() == 2;
+  };
+  for (int ticks = 0; ticks < 60; ++ticks) {
+    leader.one.tick();
+    if (ticks >= 20) REQUIRE(is_follower_active());
+    leader.write_log();
+    leader.deliver_to(follower);
+    follower.write_log();
+    follower.deliver_to(leader);
+  }
+  for (int ticks = 0; ticks < 6; ++ticks) leader.one.tick();
+  CHECK_FALSE(is_follower_active());
+}
+
 TEST_CASE("many large entries travel in messages of limited size") {
   const auto second = make_member_number(2, 1);
   const stored_membership both{.members = {.voters = {source, second}}, .index = 1};

@@ -82,7 +82,9 @@ impl Group {
         for (member, progress) in others {
             self.answer.put_u64(*member);
             self.answer.put_u64(progress.matched);
-            self.answer.put_u8(u8::from(progress.recent_active));
+            // raft-rs also sets its flag for a member that was just added.
+            let is_active = progress.recent_active || self.responders.contains_key(member);
+            self.answer.put_u8(u8::from(is_active));
             self.answer.put_u8(u8::from(progress.state == ProgressState::Snapshot));
         }
         &self.answer
