@@ -37,8 +37,9 @@ RESALEHUB_DESCRIBE(leadership_announcement, partitions, load, recent, map_versio
                    searchable)
 RESALEHUB_DESCRIBE(channel_interest, number, is_complete, added, removed)
 RESALEHUB_DESCRIBE(remote_pushes, pushes, missed, interest, acknowledged)
-RESALEHUB_DESCRIBE(snapshot_part, session, number, from, to, chunk)
-RESALEHUB_DESCRIBE(snapshot_acknowledgement, partition, session, number, from, to, arrived, ended)
+RESALEHUB_DESCRIBE(snapshot_part, session, number, from, to, chunk, probed_chunks)
+RESALEHUB_DESCRIBE(snapshot_acknowledgement, partition, session, number, from, to, arrived, ended,
+                   has_gap)
 RESALEHUB_DESCRIBE(group_report, partition, members, leader, index, active, caught_up, load, bytes)
 RESALEHUB_DESCRIBE(format_report, program, directory, delay_passed)
 RESALEHUB_DESCRIBE(node_report, leads, holds, stopping, disk_low, indexing, format, clock_wrong,

@@ -206,14 +206,16 @@ struct remote_pushes {
 // -- snapshots of partitions ----------------------------------------------------------------------
 
 /// One part of a snapshot. A leader sends the state of a partition to a member that lacks log
-/// entries which the leader has already deleted. The next part follows the acknowledgement of the
-/// previous one.
+/// entries which the leader has already deleted (cluster/raft/snapshot_sender.hpp).
 struct snapshot_part {
   std::uint64_t session = 0;  ///< a random id that all parts of one snapshot share
   std::uint64_t number = 0;   ///< number of the chunk, starting at 1
   member_number from = 0;
   member_number to = 0;
   snapshot_chunk chunk;
+  /// If not 0, this part is a probe: it asks whether so many chunks have arrived before it. A probe
+  /// has no rows, and its `number` is 0, so a receiver of version 0.4.0 does not write it.
+  std::uint64_t probed_chunks = 0;
 };
 struct snapshot_acknowledgement {
   keys::partition_number partition = 0;
@@ -223,6 +225,7 @@ struct snapshot_acknowledgement {
   member_number to = 0;      ///< the sender of the snapshot
   bool arrived = false;      ///< the member has the whole state and continues from the log
   bool ended = false;        ///< the receiver takes no more parts of this session
+  bool has_gap = false;      ///< a probe has shown that chunks were lost
 };
 
 // -- the controller and the nodes -----------------------------------------------------------------
@@ -250,7 +253,7 @@ struct node_report {
   std::vector<group_report> leads;
   std::vector<keys::partition_number> holds;  ///< all partitions with a replica on this node
   bool stopping = false;  ///< the node is stopping: others should take over its leaderships
-  /// The disk is nearly full or damaged: the node should lead nothing and get no new replicas.
+  /// The disk is nearly full, damaged or hanging: the node should lead nothing and get no replicas.
   bool disk_low = false;
   bool indexing = false;  ///< the node is building its search index: it should lead nothing yet
   format_report format = {};

@@ -331,6 +331,7 @@ void replica::on_peer_disconnected(node_number peer) {
   if (peer == known_leader_.node && silent_ticks_ <= options_.timing.heartbeat_ticks)
     for (; early_ticks_ < options_.timing.election_ticks - 1; ++early_ticks_) group_->tick();
   if (!is_leader()) return;
+  snapshots_out_.on_peer_disconnected(peer);
   for (const auto* list : {&members_.members.voters, &members_.members.learners})
     for (const auto member : *list)
       if (node_of(member) == peer) group_->report_unreachable(member);

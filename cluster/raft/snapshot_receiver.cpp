@@ -10,14 +10,16 @@ namespace {
 
 /// Tells the sender how many chunks are written. `end` is empty while the snapshot continues.
 void send_acknowledgement(const message_sender& sender, const snapshot_part& part,
-                          std::uint64_t chunks_written, std::optional<snapshot_outcome> end) {
+                          std::uint64_t chunks_written, std::optional<snapshot_outcome> end,
+                          bool has_gap = false) {
   const snapshot_acknowledgement acknowledgement{.partition = part.chunk.partition,
                                                  .session = part.session,
                                                  .number = chunks_written,
                                                  .from = part.to,
                                                  .to = part.from,
                                                  .arrived = end == snapshot_outcome::arrived,
-                                                 .ended = end.has_value()};
+                                                 .ended = end.has_value(),
+                                                 .has_gap = has_gap};
   (void)sender.send(node_of(part.from), lane::urgent, acknowledgement);
 }
 
@@ -43,8 +45,11 @@ void snapshot_receiver::receive(snapshot_part part, std::uint64_t reached) {
     current_->newest.session = part.session;
   }
   auto& one = *current_;
+  if (part.probed_chunks > 0)
+    return send_acknowledgement(sender_, part, one.written, {},
+                                part.probed_chunks > one.newest.number);
   if (part.number == one.written) return acknowledge({});  // resend a lost acknowledgement
-  if (part.number != one.newest.number + 1) return;  // a repeated chunk that is still being written
+  if (part.number != one.newest.number + 1) return;  // it is repeated, or follows a lost chunk
   applier_.submit(part.chunk);
   part.chunk.rows.clear();
   one.newest = std::move(part);

@@ -1,5 +1,6 @@
 #include "cluster/raft/snapshot_sender.hpp"
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -7,70 +8,114 @@ namespace resalehub {
 namespace {
 
 constexpr std::size_t chunk_bytes = 256u << 10;
-constexpr int repeat_ticks = 8;  ///< ticks until a chunk without an acknowledgement is sent again
-/// Ticks without any acknowledgement until the snapshot fails.
-constexpr int silent_ticks_max = 100;
+constexpr std::size_t chunk_window_min = 2;
+constexpr std::size_t first_chunk_window = 4;
+constexpr std::size_t chunk_window_max = 16;
+/// A later acknowledgement shows that chunks wait in a queue, where they delay other messages.
+constexpr int prompt_acknowledgement_ticks = 10;
+constexpr int probe_interval_ticks = 8;
+constexpr int refused_ticks_max = 100;
+/// On a narrow link, a probe waits behind the chunks of all partitions.
+constexpr int silent_ticks_max = 6000;
 
 }  // namespace
 
 void snapshot_sender::begin(member_number from, member_number to) {
   auto& one = sessions_[to];
-  one = session{};
-  one.reader = store_.open_snapshot(partition_);
-  one.part.session = entropy_.next();
-  one.part.from = from;
-  one.part.to = to;
-  read_and_send_next_chunk(one);
+  one = {.reader = store_.open_snapshot(partition_),
+         .header = {.session = entropy_.next(), .from = from, .to = to, .chunk = {}},
+         .window = first_chunk_window};
+  one.header.chunk.partition = partition_;
+  fill_window(one);
 }
 
-void snapshot_sender::read_and_send_next_chunk(session& one) {
-  if (std::exchange(one.is_reading, true)) return;
+/// If the link refuses a chunk, the next tick or acknowledgement tries again.
+void snapshot_sender::fill_window(session& one) {
+  for (; one.in_flight < one.pending.size(); ++one.in_flight) {
+    auto& next = one.pending[one.in_flight];
+    if (!send_part(one, next.part)) return;
+    next.sent_at_tick = ticks_;
+  }
+  if (!one.is_reading && !one.has_read_all && one.pending.size() < one.window) read_next_chunk(one);
+}
+
+void snapshot_sender::read_next_chunk(session& one) {
+  one.is_reading = true;
   reads_.start([reader = one.reader](const state_store&) { return reader->next(chunk_bytes); },
-               [this, to = one.part.to, number = one.part.session](snapshot_chunk chunk) {
+               [this, to = one.header.to, number = one.header.session](snapshot_chunk chunk) {
                  auto* running = find_session(to, number);
                  if (running == nullptr) return;
                  running->is_reading = false;
-                 running->part.chunk = std::move(chunk);
-                 ++running->part.number;
-                 running->silent_ticks = 0;
-                 send_current_chunk(*running);
+                 running->has_read_all = chunk.last != 0;
+                 running->header.chunk.as_of = chunk.as_of;
+                 auto part = running->header;
+                 part.number = running->acknowledged + running->pending.size() + 1;
+                 part.chunk = std::move(chunk);
+                 running->pending.push_back({.part = std::move(part)});
+                 fill_window(*running);
                });
+}
+
+void snapshot_sender::send_probe(session& one) const {
+  auto probe = one.header;
+  probe.probed_chunks = one.acknowledged + one.in_flight;
+  if (probe.probed_chunks > 0 && send_part(one, probe)) one.is_probed = true;
+}
+
+bool snapshot_sender::send_part(session& one, const node_message& part) const {
+  if (!sender_.send(node_of(one.header.to), lane::bulk, part)) return false;
+  one.refused_ticks = 0;
+  return true;
 }
 
 /// Returns null if the session has ended.
 snapshot_sender::session* snapshot_sender::find_session(member_number to, std::uint64_t number) {
   const auto found = sessions_.find(to);
-  return found != sessions_.end() && found->second.part.session == number ? &found->second
-                                                                          : nullptr;
-}
-
-/// Sends the current chunk. If the link's queue is full, `tick` tries again.
-void snapshot_sender::send_current_chunk(const session& one) const {
-  (void)sender_.send(node_of(one.part.to), lane::bulk, one.part);
+  return found != sessions_.end() && found->second.header.session == number ? &found->second
+                                                                            : nullptr;
 }
 
 void snapshot_sender::receive(const snapshot_acknowledgement& acknowledgement) {
   auto* found = find_session(acknowledgement.from, acknowledgement.session);
   if (found == nullptr) return;
-  auto& one = *found;
   if (acknowledgement.ended) {
     sessions_.erase(acknowledgement.from);
-    finished_(acknowledgement.from,
-              acknowledgement.arrived ? snapshot_outcome::arrived : snapshot_outcome::failed);
-  } else if (acknowledgement.number == one.part.number && one.part.chunk.last == 0) {
-    read_and_send_next_chunk(one);
-  } else {
-    one.silent_ticks = 0;  // the receiver is alive and still writing
+    return finished_(acknowledgement.from, acknowledgement.arrived ? snapshot_outcome::arrived
+                                                                   : snapshot_outcome::failed);
+  }
+  auto& one = *found;
+  one.silent_ticks = one.refused_ticks = 0;
+  drop_acknowledged(one, acknowledgement.number);
+  if (acknowledgement.has_gap && std::exchange(one.is_probed, false)) one.in_flight = 0;
+  fill_window(one);
+}
+
+void snapshot_sender::drop_acknowledged(session& one, std::uint64_t number) const {
+  for (; one.acknowledged < number && !one.pending.empty(); ++one.acknowledged) {
+    const auto waited = ticks_ - one.pending.front().sent_at_tick;
+    const auto window = waited < prompt_acknowledgement_ticks ? one.window + 1 : one.window - 1;
+    one.window = std::clamp(window, chunk_window_min, chunk_window_max);
+    one.pending.pop_front();
+    if (one.in_flight > 0) --one.in_flight;
   }
 }
 
+void snapshot_sender::on_peer_disconnected(node_number peer) {
+  for (auto& [to, one] : sessions_)
+    if (node_of(to) == peer) one.in_flight = 0;
+}
+
 void snapshot_sender::tick() {
+  ++ticks_;
   std::vector<member_number> lost;
   for (auto& [to, one] : sessions_) {
-    if (one.is_reading) continue;
+    if (one.pending.empty() && one.is_reading) continue;
     ++one.silent_ticks;
-    if (one.silent_ticks >= silent_ticks_max) lost.push_back(to);
-    else if (one.silent_ticks % repeat_ticks == 0) send_current_chunk(one);
+    ++one.refused_ticks;
+    fill_window(one);
+    if (one.silent_ticks % probe_interval_ticks == 0) send_probe(one);
+    if (one.silent_ticks >= silent_ticks_max || one.refused_ticks >= refused_ticks_max)
+      lost.push_back(to);
   }
   for (const auto to : lost) {
     sessions_.erase(to);

@@ -3,10 +3,13 @@
 /// lack log entries which the leader has already deleted. `replica` owns one and calls it on its
 /// partition's actor; the receiving end is snapshot_receiver.
 ///
-/// The next chunk is sent when the previous one is acknowledged. A chunk without an acknowledgement
-/// is sent again, so a broken connection costs one chunk, not the whole snapshot.
+/// Several chunks are in flight. Their number grows while acknowledgements come quickly, and
+/// shrinks when they queue up. Waiting never repeats a chunk: a small probe follows the chunks
+/// through the same lane, and only the answer to it, or a broken connection, shows that some were
+/// lost.
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -34,21 +37,36 @@ class snapshot_sender {
 
   void begin(member_number from, member_number to);
   void receive(const snapshot_acknowledgement& acknowledgement);
+  void on_peer_disconnected(node_number peer);
   void tick();
   void abort_all() { sessions_.clear(); }  ///< ends all snapshots without calling back
   bool is_sending() const { return !sessions_.empty(); }
   bool is_sending_to(member_number member) const { return sessions_.contains(member); }
 
  private:
+  struct pending_chunk {
+    node_message part;
+    std::int64_t sent_at_tick = 0;
+  };
   struct session {
     std::shared_ptr<snapshot_reader> reader;
-    snapshot_part part;       ///< the last chunk that was sent, with its number and receiver
-    bool is_reading = false;  ///< `part` is acknowledged, and the next chunk is being read
-    int silent_ticks = 0;
+    snapshot_part header;  ///< the members that all parts share; it has no number and no rows
+    std::size_t window;    ///< limit on the size of `pending`
+    std::deque<pending_chunk> pending = {};  ///< the chunks after the acknowledged ones
+    std::size_t in_flight = 0;               ///< the link has accepted so many of `pending`
+    std::uint64_t acknowledged = 0;
+    bool is_reading = false;
+    bool has_read_all = false;
+    bool is_probed = false;  ///< a probe has left since chunks were last repeated
+    int silent_ticks = 0;    ///< since the receiver has answered
+    int refused_ticks = 0;   ///< since the link has accepted a part, or the receiver has answered
   };
-  void read_and_send_next_chunk(session& one);
+  void fill_window(session& one);
+  void read_next_chunk(session& one);
+  void send_probe(session& one) const;
+  bool send_part(session& one, const node_message& part) const;
+  void drop_acknowledged(session& one, std::uint64_t number) const;
   session* find_session(member_number to, std::uint64_t number);
-  void send_current_chunk(const session& one) const;
 
   keys::partition_number partition_;
   const state_store& store_;
@@ -57,6 +75,7 @@ class snapshot_sender {
   entropy_port& entropy_;
   finished_callback finished_;
   std::map<member_number, session> sessions_;
+  std::int64_t ticks_ = 0;
 };
 
 }  // namespace resalehub

@@ -11,6 +11,7 @@ resalehub_test(cluster
   raft/raft_snapshot_test.cpp
   raft/raft_trio_test.cpp
   raft/replica_test.cpp
+  raft/snapshot_sender_test.cpp
   ../support/simulated_node.cpp
 )
 target_link_libraries(cluster_test PRIVATE resalehub_simulated_disk resalehub_search)
