@@ -46,6 +46,7 @@ add_library(resalehub_cluster STATIC
   node/health/other_clusters.cpp
   node/health/outage_watch.cpp
   node/health/replica_comparison.cpp
+  node/health/write_watch.cpp
   node/idle_partitions.cpp
   node/joining.cpp
   node/local_list.cpp

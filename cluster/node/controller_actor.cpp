@@ -159,6 +159,7 @@ caf::behavior controller_actor::make_behavior() {
 
 void controller_actor::tick() {
   sizes_.tick();
+  node_.writes.update(node_.partitions.size());
   if (++ticks_ % report_ticks != 0) return;
   send_node_report();
   if (!node_.registered.load(std::memory_order_relaxed)) announce_this_node();
@@ -176,8 +177,8 @@ void controller_actor::send_node_report() {
   update_metrics();
   own_report_.stopping = stopping_;
   own_report_.indexing = !node_.is_index_built();
-  own_report_.disk_low =
-      !has_disk_space(node_.host, disk_space_level::enough) || node_.counters.damaged != 0;
+  own_report_.disk_low = !has_disk_space(node_.host, disk_space_level::enough) ||
+                         node_.counters.damaged != 0 || node_.writes.is_hanging();
   own_report_.clock_wrong = !node_.clock.describe_fault().empty();
   own_report_.format = node_.own_format_report();
   own_report_.workers = node_.options.workers;

@@ -23,6 +23,7 @@
 #include "storage/health/directory_marks.hpp"
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::clock_record)
+#include "storage/storage_failure.hpp"
 
 namespace resalehub {
 namespace {
@@ -256,7 +257,11 @@ result<done> real_node::open() {
   if (const auto damage = read_mark(options_.directory, damaged_mark))
     actors_->shared_context().report_damage(*damage);
   actors_->start();
-  tickers_.emplace_back("ticker", options_.actors.tick, [this] { actors_->tick_unless_busy(); });
+  tickers_.emplace_back("ticker", options_.actors.tick, [this] {
+    const auto& writes = actors_->shared_context().writes;
+    if (writes.has_failed()) handle_storage_failure(writes.describe());
+    actors_->tick_unless_busy();
+  });
   // Load the peer list before accepting connections; an early peer would be rejected and back off.
   links_->set_peers(peers_of(known_, options_.actors.self));
   links_->start(*actors_);
@@ -581,6 +586,9 @@ void real_node::hand_over_leadership() {
 void real_node::stop() {
   if (stopped_.exchange(true) || !links_) return;
   if (actors_) {
+    // An orderly stop would wait for the disk without a limit.
+    if (const auto& writes = actors_->shared_context().writes; writes.is_hanging())
+      handle_storage_failure(writes.describe());
     tickers_.clear();
     caf::anon_send_exit(directory_writer_, caf::exit_reason::user_shutdown);
     actors_->stop();

@@ -159,7 +159,7 @@ void node_actors::stop() {
 bool node_actors::ready() const {
   const auto& node = context_;
   if (node.partitions_with_leader.load(std::memory_order_relaxed) < node.map.count()) return false;
-  if (!node.active.load(std::memory_order_relaxed)) return false;
+  if (!node.active.load(std::memory_order_relaxed) || node.writes.is_hanging()) return false;
   if (!node.clock.describe_fault().empty() || node.counters.stalled_leaders > 0) return false;
   if (node.outages.is_in_outage() && node.can_serve()) return false;
   const auto space = node.disk_space.load(std::memory_order_relaxed);
@@ -169,6 +169,7 @@ bool node_actors::ready() const {
 
 std::string node_actors::describe_outage() const {
   if (auto fault = context_.clock.describe_fault(); !fault.empty()) return fault;
+  if (context_.writes.is_hanging()) return context_.writes.describe() + ". Check its disk.";
   if (context_.counters.stalled_leaders > 0)
     return "This node leads partitions whose changes no majority stores. `resalehub ctl replicas` "
            "shows which nodes are behind: check their disks and logs.";

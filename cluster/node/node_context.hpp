@@ -28,6 +28,7 @@
 #include "cluster/node/fatal_errors.hpp"
 #include "cluster/node/health/check_budget.hpp"
 #include "cluster/node/health/outage_watch.hpp"
+#include "cluster/node/health/write_watch.hpp"
 #include "cluster/node/node_options.hpp"
 #include "cluster/node/replica_age.hpp"
 #include "storage/applier.hpp"
@@ -172,6 +173,7 @@ struct node_context {
   const std::size_t partitions_max = options.partitions + added_partitions_max;
   const message_sender sender;
   std::atomic<disk_space_level> disk_space{disk_space_level::enough};
+  write_watch writes{options.join_request.name, partitions_max};
   account_events_port account_events;
   std::unique_ptr<external_port> search_port;
   index_rows_port index_rows;

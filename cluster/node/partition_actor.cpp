@@ -97,6 +97,8 @@ caf::behavior partition_actor::make_behavior() {
                              flush();
                            },
                            [this](const durable_append_notice& append) {
+                             if (replica_.append_wait_ticks() > 0)
+                               node_.writes.set_wait(number_, {});
                              replica_.on_append_durable(append.ready);
                              flush();
                            },
@@ -301,6 +303,8 @@ void partition_actor::tick() {
   if (const auto clock = node_.clock.state();
       clock == clock_state::wrong || clock == clock_state::disputed)
     if (const auto group = replica_.make_group_report()) hand_over_to_any_voter(*group);
+  node_.writes.set_wait(number_, node_.options.tick * replica_.append_wait_ticks());
+  if (node_.writes.is_hanging()) replica_.yield_to_faster_voter();
   if (replica_.has_lost_leader() && ++leaderless_ticks_ % membership_query_ticks == 0)
     caf::anon_send(
         node_.peer_router,
@@ -517,7 +521,13 @@ void partition_actor::hand_over_to_any_voter(const group_report& group, node_num
   begin_leadership_transfer(successors[number_ % successors.size()]);
 }
 
+/// On a hanging disk, running requests cannot finish, and this member cannot vote for a successor.
+/// So it proposes an entry without rows, and `tick` yields if enough other voters can store that.
 void partition_actor::begin_leadership_transfer(member_number to) {
+  if (node_.writes.is_hanging()) {
+    if (!replica_.has_pending_appends() && !backup_.is_paused()) replica_.propose_comparison_mark();
+    return;
+  }
   handover_ = handover{.to = to};
   host_.start_draining();
 }

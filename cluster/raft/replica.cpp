@@ -210,6 +210,7 @@ void replica::close_group() {
 // -- inputs ---------------------------------------------------------------------------------------
 
 void replica::tick() {
+  if (has_pending_appends()) ++append_wait_ticks_;
   if (!group_) return;
   group_->tick();
   // Voters that do not miss the leader yet ignore an early election, so repeat it once.
@@ -232,6 +233,7 @@ void replica::set_leader_silence(std::uint64_t term, int ticks) {
 }
 
 void replica::on_append_durable(std::uint64_t ready) {
+  append_wait_ticks_ = 0;
   if (stale_appends_ > 0 && !has_bug(bug::stale_append_counted)) {
     --stale_appends_;
     return;
@@ -403,6 +405,17 @@ bool replica::read_index(std::uint64_t context) { return group_ && group_->read_
 
 void replica::transfer_leadership(member_number to) {
   if (group_ && is_leader()) group_->transfer_leadership(to);
+}
+
+void replica::yield_to_faster_voter() {
+  if (!is_leader() || !has_pending_appends() || group_->is_transferring_leadership()) return;
+  std::vector<member_number> faster;
+  for (const auto& other : group_->progress())
+    if (other.active && other.matched == group_->last_index() && members().is_voter(other.member))
+      faster.push_back(other.member);
+  // The successor must win without this member, which cannot store a vote.
+  if (2 * faster.size() > members().voters.size())
+    group_->transfer_leadership(faster[options_.partition % faster.size()]);
 }
 
 /// Proposes new members to the group. New learners get a member id here. When the change is

@@ -102,6 +102,9 @@ class replica {
   /// The partitions of a node share one limit, and splits add partitions.
   void set_log_tail_bytes_max(std::uint64_t bytes) { options_.log_tail_bytes_max = bytes; }
   void transfer_leadership(member_number to);
+  /// Starts a transfer if this leader waits for its own disk, while a majority of the voters has
+  /// stored all its entries. Running requests get the error of a lost leader.
+  void yield_to_faster_voter();
   /// Deletes log entries that the synced state contains. Keeps entries that an active member still
   /// lacks, unless the log has grown to four times its limit: then that member gets a snapshot.
   void compact_log();
@@ -116,6 +119,8 @@ class replica {
   bool is_leader() const { return role_ == raft_role::leader; }
   /// Returns true while an append is not synced. `propose` then only adds to the queue.
   bool has_pending_appends() const { return pending_appends_ > 0; }
+  /// Returns for how many ticks appends have been pending without one becoming durable.
+  int append_wait_ticks() const { return append_wait_ticks_; }
   /// Returns true if lists may be read from this node's rows. Only a leader knows that its rows are
   /// complete.
   bool can_serve_scans() const { return leading_; }
@@ -192,6 +197,7 @@ class replica {
   search_mark search_mark_;
   int unapplied_mark_ticks_ = 0;  ///< ticks without progress of the applier towards `search_mark_`
   int pending_appends_ = 0;
+  int append_wait_ticks_ = 0;
   /// Number of log appends that were pending when the Raft group was closed or restarted. Their
   /// completion is ignored.
   int stale_appends_ = 0;

@@ -1,4 +1,4 @@
-"""Disks that were put back to an earlier state, and files with flipped bytes."""
+"""Disks that hang or were put back to an earlier state, and files with flipped bytes."""
 
 import shutil
 
@@ -163,6 +163,29 @@ def test_a_damaged_single_node_names_the_backup(start_node, tmp_path):
     node.data.rename(node.directory / "damaged")
     assert run_with_options(node, "backup", "restore")[0] == 0
     assert has_orders(node.start())
+
+
+@pytest.mark.parametrize("is_stopped", [False, True])
+def test_the_market_sells_while_a_disk_hangs_and_that_node_ends(start_node, is_stopped):
+    with KillAfterSync() as disk:
+        first, _, sick = start_three(start_node, third_environment=disk.environment)
+        wait_until(lambda: metric(sick, "resalehub_leaderships") == 2, "it has its share", 60)
+        market = RetryingMarket(first.http)
+        listing = market.seller().sell(quantity=12)
+        try:
+            disk.hang()
+            for _ in range(12):
+                market.person().buy(listing)
+            wait_until(lambda: metric(sick, "resalehub_leaderships") == 0, "it leads nothing", 30)
+            assert not_ready_reason(sick).startswith("n3: a write has waited ")
+            if is_stopped:
+                sick.process.terminate()
+            assert sick.wait(120) == 74
+        finally:
+            disk.disarm()
+        assert "disk_hangs" in sick.log_text()
+        assert ("a write has waited 60 s" in sick.log_text()) != is_stopped
+        books.verify(sick.start().admin)
 
 
 def test_a_leader_that_cannot_commit_is_not_ready_and_names_the_replicas_that_lag(start_node):

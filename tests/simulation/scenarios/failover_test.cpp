@@ -68,6 +68,71 @@ TEST_CASE("a leader that cannot commit is not ready") {
   CHECK(node.ready());
 }
 
+/// The accounts are in partition 0, so the sick node is the controller, too.
+TEST_CASE("a leader whose disk hangs steps down, and leads nothing until the disk responds") {
+  const std::uint64_t seed = GENERATE(range(1u, 11u));
+  test_cluster bank({.seed = seed, .machines = seed % 2 == 0 ? 3u : 5u, .partitions = 6});
+  bank.register_kind(kind());
+  bank.start_cluster();
+  bank.run_for(milliseconds{10'000});
+  REQUIRE(bank.execute(anna, command{deposit{1}}));
+  auto& cluster = bank.cluster();
+  const auto sick = bank.leader_of(anna);
+  auto& node = cluster.at(sick).running->actors();
+  const auto began = cluster.time().now();
+  cluster.at(sick).stalled_until = began + 20 * second_ns;
+
+  CAPTURE(seed);
+  CHECK(bank.execute(anna, command{deposit{1}}, {.machine = sick % 3 + 1}).value().version == 2);
+  CHECK(cluster.time().now() - began < 5 * second_ns);
+  cluster.run_until(began + 12'500 * millisecond_ns);
+  CHECK(node.metrics().leaderships.load() == 0);
+  CHECK_FALSE(node.ready());
+  CHECK_THAT(node.describe_outage(), Catch::Contains(": a write has waited 12 s"));
+  bank.run_until("it leads again", [&] { return node.ready() && node.metrics().leaderships > 0; });
+}
+
+TEST_CASE("a leader that waits for a read hands over when a write of another partition hangs") {
+  test_cluster bank({.seed = 1});
+  bank.register_kind(kind());
+  const account_id elsewhere{slots_max - 1, derive_ulid("account", "elsewhere")};
+  REQUIRE(bank.execute(anna, command{deposit{1}}));
+  bank.run_for(milliseconds{1000});
+  for (const auto machine : {1u, 2u, 3u}) bank.crash_machine(machine);  // evicts the account
+  bank.run_for(milliseconds{10'000});
+  REQUIRE(bank.execute(elsewhere, command{deposit{1}}));
+  auto& cluster = bank.cluster();
+  const auto began = cluster.time().now();
+  cluster.at(bank.leader_of(anna)).stalled_until = began + 20 * second_ns;
+  REQUIRE(bank.execute(elsewhere, command{deposit{1}}));
+  CHECK(bank.execute(anna, command{deposit{1}}));
+  CHECK(cluster.time().now() - began > 3 * second_ns);
+  CHECK(cluster.time().now() - began < 5 * second_ns);
+}
+
+TEST_CASE("all leaders stay while most disks hang") {
+  const auto healthy = GENERATE(0u, 1u, 2u, 3u);
+  test_cluster bank({.seed = 1, .partitions = 6});
+  bank.register_kind(kind());
+  bank.start_cluster();
+  bank.run_for(milliseconds{10'000});
+  REQUIRE(bank.execute(anna, command{deposit{1}}));
+  bank.run_for(milliseconds{1000});
+  auto& cluster = bank.cluster();
+  for (const auto machine : {1u, 2u, 3u})
+    if (machine != healthy)
+      cluster.at(machine).stalled_until = cluster.time().now() + 8 * second_ns;
+  const auto waiting = bank.send(anna, command{deposit{1}});
+  bank.run_for(milliseconds{7000});
+  for (const auto machine : {1u, 2u, 3u}) {
+    auto& node = cluster.at(machine).running->actors();
+    CHECK(node.shared_context().writes.is_hanging() == (machine != healthy));
+    CHECK(node.metrics().leaderships.load() == 2);
+  }
+  CHECK_FALSE(waiting.arrived());
+  CHECK(bank.wait(waiting));
+}
+
 /// With small limits, the seed is the number of steps that fit into one log entry.
 TEST_CASE("a chain takes effect once, at whichever step and commit its leader crashes") {
   const std::uint64_t steps_max = GENERATE(range(0u, 7u));
