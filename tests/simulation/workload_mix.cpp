@@ -23,7 +23,7 @@ constexpr std::pair<std::string_view, std::string_view> exclusions[] = {
     {"totals old_totals searches fields", "totals old_totals searches fields"},
     // They change the rules or the providers of the whole market.
     {"tricks extras restores old_totals", whole_market},
-    {"fees", "bicycle purchases money"},
+    {"fees", "bicycle purchases money wishes"},
     {"extras", "splits resizing watchers"},
     // Their categories are unknown to the settings, which those on the right turn on.
     {"searches fields search_aids sellers", "notices seller_report fees labels bundles auctions"},
