@@ -21,9 +21,9 @@
 #include "cluster/node/peer_router_actor.hpp"
 #include "cluster/node/ticker.hpp"
 #include "storage/health/directory_marks.hpp"
+#include "storage/storage_failure.hpp"
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::clock_record)
-#include "storage/storage_failure.hpp"
 
 namespace resalehub {
 namespace {

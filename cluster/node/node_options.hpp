@@ -56,6 +56,7 @@ struct node_actors_options {
   clock_limits clocks;
   milliseconds check_interval;  ///< see file_check.hpp and replica_comparison.hpp; 0: never
   bool has_backups;
+  std::size_t snapshot_chunk_bytes = 256u << 10;
 };
 
 struct node_options {

@@ -31,7 +31,8 @@ replica_options replica_options_of(const node_actors_options& all, keys::partiti
           .node = all.self,
           .founders = founders,
           .timing = all.raft,
-          .log_tail_bytes_max = all.log_tail_bytes_max / all.partitions};
+          .log_tail_bytes_max = all.log_tail_bytes_max / all.partitions,
+          .snapshot_chunk_bytes = all.snapshot_chunk_bytes};
 }
 
 read_ports read_ports_of(node_context& node, keys::partition_number number) {

@@ -475,7 +475,8 @@ void replica::send_raft_messages(raft_ready& ready) {
     // A replica that has received only a part of a snapshot has no consistent state to send. The
     // group asks again after a heartbeat.
     if (applied_ < inconsistent_until_) group_->report_snapshot(to, snapshot_outcome::failed);
-    else if (!snapshots_out_.is_sending_to(to)) snapshots_out_.begin(member_, to);
+    else if (!snapshots_out_.is_sending_to(to))
+      snapshots_out_.begin(member_, to, options_.snapshot_chunk_bytes);
   }
 }
 

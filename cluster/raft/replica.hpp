@@ -54,6 +54,7 @@ struct replica_options {
   raft_timing timing;
   /// The log is compacted when the entries that raft-rs keeps in memory exceed this.
   std::uint64_t log_tail_bytes_max;
+  std::size_t snapshot_chunk_bytes;
 };
 
 struct replica_ports {

@@ -7,7 +7,6 @@
 namespace resalehub {
 namespace {
 
-constexpr std::size_t chunk_bytes = 256u << 10;
 constexpr std::size_t chunk_window_min = 2;
 constexpr std::size_t first_chunk_window = 4;
 constexpr std::size_t chunk_window_max = 16;
@@ -20,10 +19,11 @@ constexpr int silent_ticks_max = 6000;
 
 }  // namespace
 
-void snapshot_sender::begin(member_number from, member_number to) {
+void snapshot_sender::begin(member_number from, member_number to, std::size_t chunk_bytes) {
   auto& one = sessions_[to];
   one = {.reader = store_.open_snapshot(partition_),
          .header = {.session = entropy_.next(), .from = from, .to = to, .chunk = {}},
+         .chunk_bytes = chunk_bytes,
          .window = first_chunk_window};
   one.header.chunk.partition = partition_;
   fill_window(one);
@@ -41,7 +41,8 @@ void snapshot_sender::fill_window(session& one) {
 
 void snapshot_sender::read_next_chunk(session& one) {
   one.is_reading = true;
-  reads_.start([reader = one.reader](const state_store&) { return reader->next(chunk_bytes); },
+  reads_.start([reader = one.reader,
+                bytes = one.chunk_bytes](const state_store&) { return reader->next(bytes); },
                [this, to = one.header.to, number = one.header.session](snapshot_chunk chunk) {
                  auto* running = find_session(to, number);
                  if (running == nullptr) return;

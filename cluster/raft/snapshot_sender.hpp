@@ -35,7 +35,8 @@ class snapshot_sender {
         entropy_(entropy),
         finished_(std::move(finished)) {}
 
-  void begin(member_number from, member_number to);
+  /// A chunk ends with the first row that makes it `chunk_bytes` long.
+  void begin(member_number from, member_number to, std::size_t chunk_bytes);
   void receive(const snapshot_acknowledgement& acknowledgement);
   void on_peer_disconnected(node_number peer);
   void tick();
@@ -51,7 +52,8 @@ class snapshot_sender {
   struct session {
     std::shared_ptr<snapshot_reader> reader;
     snapshot_part header;  ///< the members that all parts share; it has no number and no rows
-    std::size_t window;    ///< limit on the size of `pending`
+    std::size_t chunk_bytes;
+    std::size_t window;                      ///< limit on the size of `pending`
     std::deque<pending_chunk> pending = {};  ///< the chunks after the acknowledged ones
     std::size_t in_flight = 0;               ///< the link has accepted so many of `pending`
     std::uint64_t acknowledged = 0;

@@ -67,6 +67,7 @@ void draw_limits(const run_options& of, node_actors_options& out) {
   draw(out.limits.move_step_bytes, 4096, 65'536);
   draw(out.limits.move_backlog_bytes_max, 65'536, 1 << 20);
   draw(out.limits.fill_step_entities, 2, 32);
+  draw(out.snapshot_chunk_bytes, 4096, 65'536);
 }
 
 node_actors_options options_for(const run_options& of) {

@@ -55,7 +55,7 @@ struct running_snapshot {
                                   .term = 1,
                                   .lists = {std::make_shared<const std::string>(rows.take())}};
     original->apply({&entry, 1});
-    sender.begin(make_member_number(1, 1), make_member_number(2, 1));
+    sender.begin(make_member_number(1, 1), make_member_number(2, 1), 256u << 10);
   }
 
   static std::string key_of(std::size_t n) {
