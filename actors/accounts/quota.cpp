@@ -44,7 +44,8 @@ result<decision<event>> handle(const state& s, const take& rule, const context& 
                    .used = is_open ? s.used + 1 : 1,
                    .subject = rule.subject};
   if (next.used <= rule.permits) return decision<event>{.events = {next}};
-  problem refusal{code::rate_limited, "the limit for this kind of request is reached"};
+  problem refusal{ctx.is_from(sent_by::person) ? code::limit_exceeded : code::rate_limited,
+                  "the limit for this kind of request is reached"};
   refusal.retry_after_ms = (next.window_end - ctx.now).count();
   return refusal;
 }
@@ -210,7 +211,7 @@ std::optional<disposable_entity> as_disposable_quota(std::string_view bytes, ins
 
 }  // namespace
 
-RESALEHUB_SENDERS(sent<take>{sent_by::gateway},
+RESALEHUB_SENDERS(sent<take>{sent_by::gateway | sent_by::person},
                   sent<take_lease, end_lease, count_decline>{
                       sent_by::entity<checkout_id, extra_id>},
                   sent<standing_notice>{sent_by::person}, sent<receive_answer>{sent_by::self})

@@ -20,6 +20,10 @@ inline quota_id of_network(std::uint64_t network, market_parts parts) {
   return derive_id("purchases/" + std::to_string(network), parts);
 }
 inline quota_id of_market(market_parts parts) { return derive_id("purchases", parts); }
+/// Anybody can request membership, so the moderators' notices have the limit `one_an_hour`.
+inline quota_id of_membership_notices(market_parts parts) {
+  return derive_id("membership_requests", parts);
+}
 
 inline constexpr std::size_t subjects_max = 500;
 
@@ -36,7 +40,8 @@ struct state {
 };
 RESALEHUB_DESCRIBE(state, window_end, used, version, subjects, leases, counts, standing)
 
-/// Sent by the gateway to take one permit. Refused with rate_limited.
+/// Takes one permit. The gateway is refused with rate_limited. An account is refused with
+/// limit_exceeded, which its outbox does not retry.
 struct take {
   std::int64_t permits;
   milliseconds window_ms;
@@ -44,6 +49,7 @@ struct take {
   since_format<8, std::uint64_t> subject = {};
 };
 RESALEHUB_DESCRIBE(take, permits, window_ms, subject)
+inline constexpr take one_an_hour{.permits = 1, .window_ms = std::chrono::hours{1}};
 
 struct taken {
   instant window_end;

@@ -44,6 +44,11 @@ event_name<change_alert_data> event_of_change(alert_topic topic) {
 
 // -- the entity that has the work -----------------------------------------------------------------
 
+void report_through(const std::optional<user_id>& by, const report_change& change,
+                    std::vector<effect>& effects) {
+  if (by) effects.emplace_back(send_to(*by, change));
+}
+
 call_port find_staff(alert_topic topic, std::string after) {
   return read_staff(std::string{name_of(topic)}, std::move(after));
 }

@@ -26,8 +26,8 @@ struct alert {
   std::optional<money> amount = {};          ///< in dispute
   since_format<8, std::string> detail = {};  ///< set exactly for a change or a trouble
 };
-/// Sent by the gateway to the account of the member of staff who has made a change, or of the
-/// person who has requested membership.
+/// Sent to the account of the member of staff who has made a change: by the changed entity if its
+/// command has `reported_by`, and otherwise by the gateway.
 struct report_change {
   alert_topic topic;
   std::string detail;  ///< names the parts of the settings, the page, the coupon or the file
@@ -40,6 +40,9 @@ RESALEHUB_DESCRIBE(alert, topic, subject, deadline, amount, detail)
 RESALEHUB_DESCRIBE(report_change, topic, detail)
 RESALEHUB_DESCRIBE(alerted, alert)
 
+/// Has the account `by` report a change. Does nothing without an account.
+void report_through(const std::optional<user_id>& by, const report_change& change,
+                    std::vector<effect>& effects);
 /// Reads a page of the staff, from data format 7 on. Pass the answer to `alert_staff`.
 call_port find_staff(alert_topic topic, std::string after = {});
 /// Returns nothing if this is no answer to `find_staff`.

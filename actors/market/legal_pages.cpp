@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/accounts/staff_alert.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 
@@ -57,6 +58,9 @@ result<decision<event>> handle(const state& s, const publish& wanted, const cont
                                 .revision = static_cast<std::uint64_t>(next.revision),
                                 .starts_at = wanted.starts_at},
                                ctx.now));
+  user::report_through(wanted.reported_by,
+                       {user::alert_topic::legal_page_published, std::string{name_of(wanted.page)}},
+                       d.effects);
   return d;
 }
 

@@ -74,9 +74,10 @@ struct publish {
   translations text;
   bool requires_consent;  ///< false keeps earlier consents valid
   since_format<8, bool> markdown = {};
-  since_format<8, instant> starts_at = {};  ///< empty: at once
+  since_format<8, instant> starts_at = {};    ///< empty: at once
+  since_format<9, user_id> reported_by = {};  ///< see `user::report_change`
 };
-RESALEHUB_DESCRIBE(publish, page, text, requires_consent, markdown, starts_at)
+RESALEHUB_DESCRIBE(publish, page, text, requires_consent, markdown, starts_at, reported_by)
 
 struct published {
   legal_pages::summary summary;

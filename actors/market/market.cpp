@@ -94,6 +94,8 @@ result<decision<event>> handle(const state& s, const save& c, const context& ctx
   TRY_VOID(refuse_settings(std::move(errors)));
   auto d = store_revision(s, c, ctx);
   TRY_VOID(announce_fees(s, c, ctx, d));
+  user::report_through(c.reported_by, {user::alert_topic::settings_changed, describe_changes(c)},
+                       d.effects);
   return d;
 }
 
@@ -180,6 +182,12 @@ void apply_event(state& s, const picture_added& e) { s.pictures.insert(e.hash); 
 void apply_event(state& s, const ownership_claimed& e) { s.first_owner = e.owner; }
 
 }  // namespace
+
+std::string describe_changes(const save& c) {
+  std::string names;
+  for (const auto& pointer : c.changed) names += (names.empty() ? "" : ", ") + pointer.substr(1);
+  return names;
+}
 
 RESALEHUB_SENDERS(sent<save, add_picture>{sent_by::staff_or_operator},
                   sent<claim_ownership>{sent_by::gateway}, sent<note_import>{sent_by::operator_},

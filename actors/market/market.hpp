@@ -89,6 +89,7 @@ struct save {
   std::optional<user_id> author = {};
   std::vector<std::string> changed = {};
   std::optional<std::uint64_t> restored = {};
+  since_format<9, user_id> reported_by = {};  ///< see `user::report_change`
 };
 /// Sent by an administrator or an operator, after the gateway has decoded the picture.
 struct add_picture {
@@ -120,10 +121,13 @@ struct start_fees {
   static constexpr std::uint32_t since_format = 8;
 };
 RESALEHUB_DESCRIBE(start_fees, revision, document)
-RESALEHUB_DESCRIBE(save, document, author, changed, restored)
+RESALEHUB_DESCRIBE(save, document, author, changed, restored, reported_by)
 RESALEHUB_DESCRIBE(add_picture, hash, picture)
 RESALEHUB_DESCRIBE(claim_ownership, owner, session)
 RESALEHUB_DESCRIBE(set_throwaway_domains, buckets)
+
+/// Returns the changed members for a notice, such as "fees, name".
+std::string describe_changes(const save& c);
 
 // -- events ---------------------------------------------------------------------------------------
 

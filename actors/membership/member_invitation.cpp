@@ -37,6 +37,7 @@ result<decision<event>> handle(const state& s, const issue& c, const context& ct
 }
 
 result<decision<event>> handle(const state& s, const redeem& c, const context& ctx) {
+  if (ctx.is_from(sent_by::person) && ctx.caller != c.person) return entity_not_found();
   if (!is_open_for(s, c.person, ctx.now)) return ended_problem();
   if (has_counted(s, c.person)) return decision<event>{};
   decision<event> d{.events = {redeemed{c.person}}};
@@ -63,7 +64,8 @@ void apply_event(state& s, const revoked&) { s.phase = phase::revoked; }
 
 }  // namespace
 
-RESALEHUB_SENDERS(sent<issue, revoke>{sent_by::staff}, sent<redeem>{sent_by::gateway})
+RESALEHUB_SENDERS(sent<issue, revoke>{sent_by::staff},
+                  sent<redeem>{sent_by::gateway | sent_by::person})
 RESALEHUB_DECIDE_BY_HANDLE()
 RESALEHUB_APPLY_BY_EVENT()
 

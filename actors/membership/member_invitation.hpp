@@ -49,7 +49,9 @@ struct revoke {
 struct read {
   static constexpr std::uint32_t since_format = 8;
 };
-struct redeem {  ///< Sent by the gateway, which has checked the link. Refused with `ended_problem`.
+/// Sent by the gateway, which has checked the link, or by the account that has signed up with it.
+/// Refused with `ended_problem`.
+struct redeem {
   user_id person;
   static constexpr std::uint32_t since_format = 8;
 };

@@ -21,9 +21,12 @@
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/staff_list.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/legal_pages.hpp"
 #include "actors/market/market.hpp"
+#include "actors/membership/member_invitation.hpp"
 #include "actors/staff/troubles.hpp"
 #include "actors/trade/cart.hpp"
+#include "actors/trade/coupons/coupon.hpp"
 #include "base/encoding/json.hpp"
 
 namespace resalehub::user {
@@ -107,16 +110,18 @@ decision_result handle(const state& s, const sign_up& c, const context& ctx) {
                                                   .tag = tag,
                                                   .client = c.client,
                                                   .merge = c.merge,
-                                                  .name_screening = c.name_screening},
+                                                  .name_screening = c.name_screening,
+                                                  .invitation = c.invitation},
                                       .sign_in = c.sign_in}},
       .reply = {.content = reply_deferred{}},
       .effects = {
           send_to(email_claim::derive_id(email, ctx.parts), email_claim::claim{s.version}, tag)}};
 }
 
-/// Handles the answer of the entity email_claim or of an invited person, or a page of the staff.
+/// Handles the answer of an email_claim, an invited person or a quota, or a page of the staff.
 decision_result handle(const state& s, const receive_answer& c, const context& ctx) {
   if (const auto topic = alert_topic_of(c)) return alert_administrators(s, *topic, c);
+  if (c.tag == membership_notice_tag) return notify_moderators(s, c, ctx);
   if (const auto outcome = reply_after_grant(c))
     return decision<event>{.deferred_replies = {*outcome}};
   if (s.sign_in.pending && c.tag == to_text(s.sign_in.pending->claim))
@@ -145,6 +150,8 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
         send_to(email_claim::derive_id(*identity, ctx.parts), email_claim::claim{s.version}));
   submit_name(s, s.profile.display_name.value, s.waiting.name_screening, d);
   if (s.waiting.merge) start_merge(s, *s.waiting.merge, ctx, d);
+  if (s.waiting.invitation)
+    d.effects.push_back(send_to(*s.waiting.invitation, member_invitation::redeem{s.id}));
   d.deferred_replies.push_back(
       {.request = s.waiting.request,
        .by = s.waiting.by,
@@ -347,7 +354,10 @@ RESALEHUB_SENDERS(
     sent<name_customer>{sent_by::entity<invoice_series_id>},
     sent<name_supplier>{sent_by::entity<tax_record::tax_record_id>},
     sent<sign_up, open_session, refresh, use_ticket, note_key_use, reset_password, rehash_password,
-         allow_enrolment, report_change, redeem_invitation>{sent_by::gateway},
+         allow_enrolment, redeem_invitation>{sent_by::gateway},
+    sent<report_change>{
+        sent_by::gateway |
+        sent_by::entity<market::market_id, legal_pages::legal_pages_id, coupon::coupon_id>},
     sent<join_by_invitation>{sent_by::gateway | sent_by::entity<member_invitation_id>},
     sent<take_role>{sent_by::person | sent_by::entity<market::market_id>},
     sent<end_session>{sent_by::person | sent_by::gateway},

@@ -168,8 +168,9 @@ struct deferred_request {
   user::client client = {};
   std::optional<merge_guest_cart> merge = {};
   moderation::screening name_screening = {};
+  since_format<9, member_invitation_id> invitation = {};
 };
-RESALEHUB_DESCRIBE(deferred_request, request, by, tag, client, merge, name_screening)
+RESALEHUB_DESCRIBE(deferred_request, request, by, tag, client, merge, name_screening, invitation)
 
 struct state {
   user_id id;
@@ -264,6 +265,7 @@ struct sign_up {
   std::optional<merge_guest_cart> merge = {};
   sign_in_state sign_in = {};
   moderation::screening name_screening = {};
+  since_format<9, member_invitation_id> invitation = {};  ///< the new account redeems it
 };
 /// Sent by the gateway for a sign-in.
 struct open_session {
@@ -344,7 +346,8 @@ RESALEHUB_DESCRIBE(open_cart, main_currency)
 struct close_cart {
   resalehub::cart_id cart_id;
 };
-RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in, name_screening)
+RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in, name_screening,
+                   invitation)
 RESALEHUB_DESCRIBE(open_session, client, merge, evidence)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)
 RESALEHUB_DESCRIBE(edit, body, name_screening)

@@ -1,5 +1,7 @@
 #include "actors/accounts/user/user_membership_rules.hpp"
 
+#include "actors/accounts/quota.hpp"
+#include "actors/accounts/staff_alert_rules.hpp"
 #include "actors/auctions/bidder.hpp"
 #include "actors/catalog/vacation.hpp"
 #include "actors/entity/refusals.hpp"
@@ -63,7 +65,17 @@ result<decision<event>> handle(const state& s, const request_membership& c, cons
   if (record.status == requested || record.status == approved) return keep_membership(s);
   record.status = requested;
   record.note = c.note;
-  return change_membership(s, {.membership = record}, ctx.now);
+  auto d = change_membership(s, {.membership = record}, ctx.now);
+  if (has_format<9>(ctx.format))
+    d.effects.emplace_back(send_to(quota::of_membership_notices(ctx.parts), quota::one_an_hour,
+                                   std::string{membership_notice_tag}));
+  return d;
+}
+
+result<decision<event>> notify_moderators(const state& s, const receive_answer& permit,
+                                          const context& ctx) {
+  if (permit.refused) return decision<event>{};
+  return handle(s, report_change{.topic = alert_topic::membership_requested, .detail = {}}, ctx);
 }
 
 result<decision<event>> handle(const state& s, const confirm_viewer&, const context& ctx) {

@@ -24,7 +24,12 @@ closed_market::account_facts membership_facts_of(const state& s);
 /// Returns true if the event may give or take the rights of a mail domain.
 bool changes_member_domain(const event& e, const context& ctx);
 
+/// The tag of the permit that a request for membership needs for a notice to the moderators.
+inline constexpr std::string_view membership_notice_tag = "membership_notice";
+
 result<decision<event>> handle(const state& s, const request_membership& c, const context& ctx);
+result<decision<event>> notify_moderators(const state& s, const receive_answer& permit,
+                                          const context& ctx);
 result<decision<event>> handle(const state& s, const join_by_invitation& c, const context& ctx);
 result<decision<event>> handle(const state& s, const decide_membership& c, const context& ctx);
 result<decision<event>> handle(const state& s, const confirm_viewer& c, const context& ctx);

@@ -1,5 +1,6 @@
 #include "actors/trade/coupons/coupon.hpp"
 
+#include "actors/accounts/staff_alert.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/row_key.hpp"
@@ -65,6 +66,10 @@ std::optional<problem> check_usable(const state& s, instant now) {
   return std::nullopt;
 }
 
+user::report_change change_of(const terms& changed) {
+  return {.topic = user::alert_topic::coupon_changed, .detail = changed.rules.code.value};
+}
+
 result<decision<event>> handle(const state& s, const create& c, const context& ctx) {
   terms wanted{.rules = c.body};
   wanted.rules.code = normalize_code(c.body.code.value);
@@ -73,16 +78,19 @@ result<decision<event>> handle(const state& s, const create& c, const context& c
   TRY_VOID(check_rules(wanted.rules, ctx.now));
   if (!table.next(s.phase, c, role::owner))
     return problem{code::already_exists, "this code is taken"};
-  return decision<event>{
-      .events = {created{.terms = std::move(wanted), .at = ctx.now, .id = coupon_id{ctx.self}}},
-      .reply = {.created = true}};
+  decision<event> d{.events = {created{.terms = wanted, .at = ctx.now, .id = coupon_id{ctx.self}}},
+                    .reply = {.created = true}};
+  user::report_through(c.reported_by, change_of(wanted), d.effects);
+  return d;
 }
 
 result<decision<event>> handle(const state& s, const disable& c, const context& ctx) {
   if (!is_issuer(s, ctx)) return entity_not_found();
   if (s.phase == phase::disabled) return decision<event>{};
   TRY_VOID(table.next(s.phase, c, role::owner));
-  return decision<event>{.events = {disabled{}}};
+  decision<event> d{.events = {disabled{}}};
+  user::report_through(c.reported_by, change_of(s.terms), d.effects);
+  return d;
 }
 
 result<decision<event>> handle(const state& s, const coupon_counter::command& c,

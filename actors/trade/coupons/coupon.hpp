@@ -69,10 +69,14 @@ std::string row_key_of(const state& s);
 /// terms changes nothing.
 struct create {
   create_body body;
+  since_format<9, user_id> reported_by = {};  ///< see `user::report_change`
 };
 /// Sent by the issuer. Checkouts that have reserved a use keep it.
-struct disable {};
-RESALEHUB_DESCRIBE(create, body)
+struct disable {
+  since_format<9, user_id> reported_by = {};
+};
+RESALEHUB_DESCRIBE(create, body, reported_by)
+RESALEHUB_DESCRIBE(disable, reported_by)
 
 // -- events ---------------------------------------------------------------------------------------
 

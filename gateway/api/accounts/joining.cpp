@@ -8,15 +8,6 @@
 namespace resalehub {
 namespace {
 
-result<member_invitation_id> read_member_token(const request_context& context,
-                                               std::string_view token) {
-  TRY_VOID(membership_rules(context));
-  const auto& shared = context.services();
-  if (const auto read = read_signed_value<member_token>(shared.keys, token, shared.now()))
-    return read->id;
-  return member_invitation::ended_problem();
-}
-
 /// Unlike `gateway_request_to`, this leaves out the idempotency key of a sign-up.
 template <class Id, class Message>
 auto call_for_joining(const request_context& context, const Id& to, const Message& message) {
@@ -30,6 +21,15 @@ result<market::membership_settings> membership_rules(const request_context& cont
   const auto* rules = settings->membership();
   if (rules == nullptr) return no_resource_problem();
   return *rules;
+}
+
+result<member_invitation_id> read_member_token(const request_context& context,
+                                               std::string_view token) {
+  TRY_VOID(membership_rules(context));
+  const auto& shared = context.services();
+  if (const auto read = read_signed_value<member_token>(shared.keys, token, shared.now()))
+    return read->id;
+  return member_invitation::ended_problem();
 }
 
 bool is_joined_by_invitation(const request_context& context) {

@@ -16,6 +16,9 @@ RESALEHUB_DESCRIBE(member_token, id, expires_at)
 
 /// Fails with not_found while the module is off.
 result<market::membership_settings> membership_rules(const request_context& context);
+/// Fails with gone if the link is wrong or has expired.
+result<member_invitation_id> read_member_token(const request_context& context,
+                                               std::string_view token);
 /// Returns true if a new account needs an invitation or an address in a mail domain.
 bool is_joined_by_invitation(const request_context& context);
 

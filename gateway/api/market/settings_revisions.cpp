@@ -146,17 +146,16 @@ handler_result save_settings(request_context& context, const market::market_sett
   if (command.changed.empty() && latest.revision > 0)
     co_return settings_response(std::move(latest));
   if (!is_operator) command.author = context.user();
+  const bool is_reported =
+      latest.document.safeguards.value_or(ports.settings.defaults()->safeguards()).on &&
+      !command.changed.empty();
+  if (is_reported) command.reported_by = reporter_of(context, /*had_safeguards=*/true);
   context.expected_version = latest.revision;
   CO_TRY(saved, co_await context.call(market::derive_id(context.parts()), command));
   ports.settings.install(document, saved.revision);
-  std::string changed;
-  for (const auto& pointer : command.changed)
-    changed += (changed.empty() ? "" : ", ") + pointer.substr(1);
-  const bool had_safeguards =
-      latest.document.safeguards.value_or(ports.settings.defaults()->safeguards()).on;
-  if (had_safeguards && !changed.empty())
-    co_await report_to_administrators(context, user::alert_topic::settings_changed, changed,
-                                      had_safeguards);
+  if (is_reported && !command.reported_by)
+    co_await report_to_administrators(context, user::alert_topic::settings_changed,
+                                      market::describe_changes(command), /*had_safeguards=*/true);
   co_return settings_response({saved.revision, document});
 }
 

@@ -52,11 +52,11 @@ handler_result read_own_membership(request_context& context) {
   co_return json_response(200, show_membership(rules, person));
 }
 
-/// Anybody can cause a request, so the moderators get at most one notice an hour.
+/// From data format 9 on, the account does this itself.
 task<std::optional<problem>> announce_membership_request(const request_context& context) {
-  const quota::take permit{.permits = 1, .window_ms = std::chrono::hours{1}};
-  const auto hourly = quota::derive_id("membership_requests", context.parts());
-  CO_TRY_VOID(co_await context.call(context.gateway_request_to(hourly, permit)));
+  if (has_format<9>(context.services().ports.entities.cluster_format())) co_return std::nullopt;
+  const auto hourly = quota::of_membership_notices(context.parts());
+  CO_TRY_VOID(co_await context.call(context.gateway_request_to(hourly, quota::one_an_hour)));
   const user::report_change news{.topic = user::alert_topic::membership_requested, .detail = {}};
   CO_TRY_VOID(co_await context.call(context.gateway_request_to(context.user(), news)));
   co_return std::nullopt;

@@ -8,9 +8,8 @@ namespace resalehub {
 
 static task<std::optional<problem>> report_through_account(const request_context& context,
                                                            user_id account, user::alert_topic topic,
-                                                           std::string detail, bool is_wanted) {
+                                                           std::string detail) {
   const auto& shared = context.services();
-  if (!is_wanted) co_return std::nullopt;
   const user::report_change command{.topic = topic, .detail = std::move(detail)};
   // The request must not have the route's idempotency key, If-Match or entry in the audit log.
   auto request = request_to(account, command, gateway_caller, shared.deadline());
@@ -21,24 +20,35 @@ static task<std::optional<problem>> report_through_account(const request_context
   co_return sent.problem();
 }
 
+static bool is_report_due(const request_context& context, bool had_safeguards) {
+  return context.row.is_for_staff() &&
+         (had_safeguards || context.services().settings()->safeguards().on);
+}
+
+since_format<9, user_id> reporter_of(const request_context& context, bool had_safeguards) {
+  if (!is_report_due(context, had_safeguards) ||
+      !has_format<9>(context.services().ports.entities.cluster_format()))
+    return std::nullopt;
+  return context.user();
+}
+
 task<std::optional<problem>> report_to_administrators(const request_context& context,
                                                       user::alert_topic topic, std::string detail,
                                                       bool had_safeguards) {
-  if (!context.row.is_for_staff()) co_return std::nullopt;
-  const bool is_wanted = had_safeguards || context.services().settings()->safeguards().on;
-  co_return co_await report_through_account(context, context.user(), topic, std::move(detail),
-                                            is_wanted);
+  if (!is_report_due(context, had_safeguards)) co_return std::nullopt;
+  co_return co_await report_through_account(context, context.user(), topic, std::move(detail));
 }
 
 task<std::optional<problem>> report_new_roles(const request_context& context, user_id account,
                                               const std::vector<staff_role>& roles) {
+  if (!context.caller || !context.services().settings()->safeguards().on) co_return std::nullopt;
   std::string names;
   for (const auto role : enum_values<staff_role>)
     if (std::ranges::count(roles, role) > 0)
       names.append(names.empty() ? "" : ", ").append(name_of(role));
-  return report_through_account(context, account, user::alert_topic::roles_changed,
-                                names.empty() ? "–" : names,
-                                context.caller && context.services().settings()->safeguards().on);
+  if (names.empty()) names = "–";
+  co_return co_await report_through_account(context, account, user::alert_topic::roles_changed,
+                                            std::move(names));
 }
 
 }  // namespace resalehub

@@ -7,6 +7,11 @@
 
 namespace resalehub {
 
+/// Returns the value of a command's `reported_by`, with which the entity reports its change
+/// reliably. It is empty if no report is due, and before data format 9: then call
+/// `report_to_administrators` after the change.
+since_format<9, user_id> reporter_of(const request_context& context, bool had_safeguards = false);
+
 /// Does nothing for an operator, and while the safeguards are off, unless the
 /// change itself has ended them. It logs its failure, so the caller of a committed change may
 /// ignore that.

@@ -16,7 +16,7 @@ namespace {
 
 handler_result create_coupon(request_context& context, const coupon::create_body& body) {
   if (context.row.caller == access::signed_in) CO_TRY_VOID(co_await check_seller(context));
-  const coupon::create command{body};
+  const coupon::create command{.body = body, .reported_by = reporter_of(context)};
   co_return co_await context.relay(coupon::derive_id(command.body.code.value, context.parts()),
                                    command);
 }
@@ -27,8 +27,9 @@ handler_result list_coupons(request_context& context) {
 }
 
 handler_result disable_coupon(request_context& context) {
+  const coupon::disable command{.reported_by = reporter_of(context)};
   co_return co_await context.relay(
-      coupon::derive_id(context.path_parameters.at(0), context.parts()), coupon::disable{});
+      coupon::derive_id(context.path_parameters.at(0), context.parts()), command);
 }
 
 handler_result create_market_coupon(request_context& context, const coupon::create_body& body) {
@@ -38,15 +39,16 @@ handler_result create_market_coupon(request_context& context, const coupon::crea
                       "The market pays for its coupons, so nobody can create one while "
                       "admin.moves_money is off."};
   CO_TRY(response, co_await create_coupon(context, body));
-  if (response.status == 201)
+  if (response.status == 201 && !reporter_of(context))
     co_await report_to_administrators(context, user::alert_topic::coupon_changed, body.code.value);
   co_return response;
 }
 
 handler_result disable_market_coupon(request_context& context) {
   CO_TRY(response, co_await disable_coupon(context));
-  co_await report_to_administrators(context, user::alert_topic::coupon_changed,
-                                    context.path_parameters.at(0));
+  if (!reporter_of(context))
+    co_await report_to_administrators(context, user::alert_topic::coupon_changed,
+                                      context.path_parameters.at(0));
   co_return response;
 }
 

@@ -39,6 +39,11 @@ TEST_CASE("a member invitation counts each person once, until it ends", "[member
   unused().at(noon + std::chrono::days{7}).when(gateway_caller, redeem{ann}).refused(code::gone);
 }
 
+TEST_CASE("an account redeems a member invitation only for itself", "[membership]") {
+  unused().when(ann, redeem{ann}).then(redeemed{ann});
+  unused().when(ann, redeem{bob}).refused(code::not_found);
+}
+
 TEST_CASE("the rights of a member follow from the settings", "[membership]") {
   using enum market::admission;
   const market::membership_settings school{.on = true,
