@@ -37,8 +37,11 @@ result<decision<event>> handle(const state& s, const issue& c, const context& ct
 }
 
 result<decision<event>> handle(const state& s, const redeem& c, const context& ctx) {
-  if (ctx.is_from(sent_by::person) && ctx.caller != c.person) return entity_not_found();
-  if (!is_open_for(s, c.person, ctx.now)) return ended_problem();
+  const bool is_sign_up = ctx.is_from(sent_by::person);
+  if (is_sign_up && ctx.caller != c.person) return entity_not_found();
+  // The link was valid at the sign-up, whose delivery may arrive after an outage of any length.
+  if (!is_open_for(s, c.person, is_sign_up ? s.details.created_at : ctx.now))
+    return ended_problem();
   if (has_counted(s, c.person)) return decision<event>{};
   decision<event> d{.events = {redeemed{c.person}}};
   if (has_format<9>(ctx.format)) {

@@ -39,8 +39,10 @@ TEST_CASE("a member invitation counts each person once, until it ends", "[member
   unused().at(noon + std::chrono::days{7}).when(gateway_caller, redeem{ann}).refused(code::gone);
 }
 
-TEST_CASE("an account redeems a member invitation only for itself", "[membership]") {
-  unused().when(ann, redeem{ann}).then(redeemed{ann});
+TEST_CASE("an account redeems a member invitation for itself, however late", "[membership]") {
+  unused().at(noon + std::chrono::days{40}).when(ann, redeem{ann}).then(redeemed{ann});
+  unused().after(staff_caller, revoke{}).when(ann, redeem{ann}).refused(code::gone);
+  unused().after(bob, redeem{bob}).when(ann, redeem{ann}).refused(code::gone);
   unused().when(ann, redeem{bob}).refused(code::not_found);
 }
 

@@ -1,6 +1,7 @@
 // The workload "members": people race for the places of one invitation and ask for approval, while
 // staff decide and revoke. Checks that the invitation admits no more people than it has places and
 // none after its revocation, that nothing but staff undoes a removal, and that `verify` agrees.
+// A newcomer signs up with a second invitation, and must become a member without a further request.
 
 #include <set>
 
@@ -27,6 +28,7 @@ class member_workload final : public client_workload {
     const member_invitation::issue command{person_at(0),
                                            {.label = "Choir", .uses_max = places, .days = 365}};
     prepare(command_of<member_invitation::command>(invitation_, staff_caller, command, "issue"));
+    prepare(command_of<member_invitation::command>(for_newcomer_, staff_caller, command, "second"));
   }
 
   void check() override {
@@ -40,6 +42,8 @@ class member_workload final : public client_workload {
         report_violation("members", email_of(n) + " has lost an acknowledged membership");
     }
     check_eventually("members", delivery_limit_ns, [this] {
+      if (has_newcomer_ && read_facts(newcomer).granted != market::admission::invited)
+        return std::string{"the newcomer's invitation was not used"};
       const auto found = verify::check_invariants(read_market_facts()->facts()).violations;
       return found.empty() ? std::string{} : to_json(found.front());
     });
@@ -47,6 +51,7 @@ class member_workload final : public client_workload {
 
  private:
   static constexpr std::uint64_t people_count = 6;
+  static constexpr std::uint64_t newcomer = people_count;
   static constexpr std::uint32_t places = 3;
 
   static std::string email_of(std::uint64_t n) {
@@ -57,7 +62,7 @@ class member_workload final : public client_workload {
   void prepare(resalehub::request_envelope request) {
     send(std::move(request),
          [this](const client_response& response) {
-           if (response && *response && ++prepared_ > people_count) client_workload::start();
+           if (response && *response && ++prepared_ == people_count + 2) client_workload::start();
          },
          {.timeout_ms = 300'000});
   }
@@ -78,8 +83,17 @@ class member_workload final : public client_workload {
     else if (choice < 5) decide_on(n);
     else if (choice < 9)
       attempt<user::command>(person_at(n), person_at(n), user::request_membership{"Hello"}, [] {});
+    else if (choice < 12) sign_up_newcomer();
     else use_invitation(n);
     schedule_next(client);
+  }
+
+  void sign_up_newcomer() {
+    const user::sign_up command{.profile = {.email = email_of(newcomer), .display_name = "New"},
+                                .password_hash = "hash",
+                                .invitation = for_newcomer_};
+    attempt<user::command>(person_at(newcomer), gateway_caller, command,
+                           [this] { has_newcomer_ = true; });
   }
 
   /// Staff always decide alike on a person, so the order of their commands does not matter.
@@ -111,7 +125,9 @@ class member_workload final : public client_workload {
   }
 
   const member_invitation_id invitation_{person_at(0).slot, derive_ulid("members")};
+  const member_invitation_id for_newcomer_{person_at(0).slot, derive_ulid("newcomer")};
   std::uint64_t prepared_ = 0;
+  bool has_newcomer_ = false;
   bool is_revoked_ = false;
   std::set<std::uint64_t> counted_, admitted_, removed_;
 };
