@@ -67,7 +67,9 @@ task<result<user::member_profile>> use_member_invitation(const request_context& 
   if (present.facts.granted != market::admission::everybody) co_return present;
   CO_TRY_VOID(co_await call_for_joining(context, id, member_invitation::redeem{person}));
   // The invitation delivers this reliably, but perhaps only after the response.
-  co_return co_await call_for_joining(context, person, user::join_by_invitation{id});
+  auto joining = request_to(person, user::join_by_invitation{id}, gateway_caller, context.deadline);
+  context.add_optional_key(joining);
+  co_return co_await context.call(std::move(joining));
 }
 
 }  // namespace resalehub

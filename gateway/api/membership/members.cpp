@@ -62,16 +62,24 @@ task<std::optional<problem>> announce_membership_request(const request_context& 
   co_return std::nullopt;
 }
 
+/// Returns the reply that the caller's account has stored under the request's key, if there is one.
+template <class Command>
+task<result<std::optional<user::member_profile>>> find_first_reply(const request_context& context) {
+  std::optional<user::member_profile> found;
+  if (context.optional_key_id.is_none()) co_return found;
+  auto lookup = context.lookup_of<Command>(context.user());
+  auto stored = co_await context.send(std::move(lookup));
+  const auto first = take_reply<reply_type_of<Command>>(stored);
+  if (first) found = *first;
+  else if (first.problem().retryable()) co_return first.problem();
+  co_return found;
+}
+
 handler_result request_own_membership(request_context& context,
                                       const membership_request_body& body) {
   CO_TRY(rules, membership_rules(context));
-  if (!context.optional_key_id.is_none()) {
-    auto lookup = context.lookup_of<user::request_membership>(context.user());
-    auto stored = co_await context.send(std::move(lookup));
-    const auto first = take_reply<reply_type_of<user::request_membership>>(stored);
-    if (first) co_return json_response(200, show_membership(rules, *first));
-    if (first.problem().retryable()) co_return first.problem();
-  }
+  CO_TRY(first, co_await find_first_reply<user::request_membership>(context));
+  if (first) co_return json_response(200, show_membership(rules, *first));
   CO_TRY(before, co_await context.call(context.user(), user::read_membership{}));
   const auto present = show_membership(rules, before);
   if (before.details.record.status == user::membership_status::requested)
@@ -94,6 +102,8 @@ handler_result check_member_token(request_context& context, const member_token_b
 
 handler_result accept_member_token(request_context& context, const member_token_body& body) {
   CO_TRY(rules, membership_rules(context));
+  CO_TRY(first, co_await find_first_reply<user::join_by_invitation>(context));
+  if (first) co_return json_response(200, show_membership(rules, *first));
   CO_TRY(person, co_await use_member_invitation(context, body.invitation.value, context.user()));
   co_return json_response(200, show_membership(rules, person));
 }

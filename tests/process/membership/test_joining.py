@@ -122,6 +122,19 @@ def test_a_mail_domain_counts_while_it_is_verified(node: Node, market: Market) -
     wait_for_search(ada.api, 403)
 
 
+def test_a_repeated_acceptance_gets_its_first_response(
+    node: Node, market: Market, staff: Client
+) -> None:
+    ada = market.person()
+    close(node, "invited")
+    _, link = invite(staff)
+    first = ada.api.post(ACCEPT, link, key="choir").expect(200)
+    staff.post(f"/v1/admin/members/{ada.id}/remove").expect(200)
+    again = ada.api.post(ACCEPT, link, key="choir")
+    assert again.replayed and again.expect(200) == first
+    ada.api.post(ACCEPT, link, key="another").expect_problem(403, "forbidden")
+
+
 def test_staff_decide_on_requests(node: Node, market: Market, staff: Client) -> None:
     close(node, "approved")
     ada, eve = market.person(), market.person("Eve")
