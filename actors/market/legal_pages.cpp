@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/accounts/staff_alert.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 

@@ -495,6 +495,15 @@ void staff_invitation(small_shop& s) {
   owner.get("/v1/admin/users/" + invited.id).expect("/roles", json::array({"support"}));
 }
 
+void change_notice(small_shop& s) {
+  auto author = s.hire("author", "administrator");
+  auto colleague = s.hire("colleague", "administrator");
+  set_safeguards(s.market);
+  author.post("/v1/admin/coupons", {{"code", "TEN"}, {"percent_off", 10}});
+  s.market.skip({});
+  colleague.get("/v1/notifications").expect("/data/0/type", "staff.coupon_changed");
+}
+
 void member_alerts(small_shop& s) {
   s.buyer.put("/v1/me/wishlist/" + s.listing, {{"alert", json::object()}});
   s.buyer.post("/v1/me/saved-searches", {{"q", "lamp"}});
@@ -615,6 +624,7 @@ const std::vector<market_story>& market_stories() {
       {"listing_fee", stories::listing_fee},
       {"members", stories::members},
       {"staff_invitation", stories::staff_invitation},
+      {"change_notice", stories::change_notice},
   };
   return all;
 }
