@@ -21,8 +21,11 @@ class notification_workload final : public client_workload {
       : client_workload(cluster, {.name = "notifications", .pause_ms = 500, .actions_max = 20}) {}
 
   void check() override {
+    // A partition's time never goes back, so a held e-mail waits until the clock has caught up with
+    // its largest jump.
+    const auto jump_ns = cluster_.options().has(fault_class::clocks) ? 600 * second_ns : 0;
     for (const auto& entry : questions_)
-      check_eventually("notifications", delivery_limit_ns,
+      check_eventually("notifications", delivery_limit_ns + jump_ns,
                        [&] { return find_problem(entry.first); });
   }
 
