@@ -1,5 +1,5 @@
 /* Preloaded into a node process: kills it directly after its nth successful sync, before the node can
- * react to it. Built by tests/process/harness/shims.py. */
+ * react to it, or lets its syncs take long. Built by tests/process/harness/shims.py. */
 
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -18,6 +18,7 @@
 struct countdown {
   _Atomic int64_t left;  /* syncs until the kill; 0: never; HANG: syncs hang */
   _Atomic int64_t seen;  /* syncs since the test set this to 0 */
+  _Atomic int64_t delay_us;  /* added to each sync */
 };
 
 static struct countdown *shared;
@@ -34,6 +35,7 @@ __attribute__((constructor)) static void open_countdown(void) {
 static int count_sync(int outcome) {
   if (outcome != 0 || !shared) return outcome;
   while (atomic_load(&shared->left) == HANG) usleep(10000);
+  if (atomic_load(&shared->delay_us) > 0) usleep(atomic_load(&shared->delay_us));
   atomic_fetch_add(&shared->seen, 1);
   if (atomic_load(&shared->left) > 0 && atomic_fetch_sub(&shared->left, 1) == 1)
     kill(getpid(), SIGKILL);

@@ -60,7 +60,7 @@ class Shim:
 class KillAfterSync(Shim):
     """Kills the node directly after the n-th sync to disk."""
 
-    source, variable, words = "kill_after_sync", "KILL_AFTER_SYNC_FILE", 2
+    source, variable, words = "kill_after_sync", "KILL_AFTER_SYNC_FILE", 3
 
     def arm(self, syncs):
         self.set_word(0, 1)
@@ -69,6 +69,10 @@ class KillAfterSync(Shim):
     def hang(self):
         """Lets no sync return until disarm()."""
         self.set_word(-2**63, 0)
+
+    def delay(self, seconds):
+        """Lets each sync take that much longer."""
+        self.set_word(round(seconds * 1e6), 2)
 
     def disarm(self):
         """Returns the number of syncs since arm()."""
