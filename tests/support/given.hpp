@@ -151,6 +151,7 @@ class given {
 
   given& at(instant now) { return now_ = now, *this; }
   given& with_request_id(const request_id& request) { return request_ = request, *this; }
+  given& in_format(std::uint32_t format) { return format_ = format, *this; }
   given& in_market(market::market_settings document, std::uint64_t revision = 1) {
     settings_ = std::make_shared<const market::active_settings>(std::move(document), revision);
     return *this;
@@ -180,6 +181,7 @@ class given {
             .request = request_,
             .version = state_.version,
             .random_bits = 42,
+            .format = format_,
             .settings = settings_};
   }
 
@@ -189,6 +191,7 @@ class given {
   instant now_ = noon;
   request_id request_ = nth_request(1);
   settings_pointer settings_;
+  std::uint32_t format_ = data_format;
 };
 
 }  // namespace resalehub::given_words

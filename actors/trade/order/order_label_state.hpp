@@ -59,10 +59,13 @@ struct label_state {
   std::map<std::uint32_t, label_link> links = {};
   bool is_sent_without_label = false;
   std::int64_t withheld = 0;  ///< from the buyer's refunds, for labels; in minor units
+  /// The earning pays the other used labels before the outbound one, which may be void or excused.
+  /// It is set with the first label, so that the postings of older orders stay as they are.
+  since_format<9, bool> pays_outbound_last = {};
 };
 RESALEHUB_DESCRIBE(label_link, id, reported, attempts, is_given_up, is_followed, was_undelivered,
                    is_paid_by_buyer, price, awaits_payer, address_changes, is_replaced)
-RESALEHUB_DESCRIBE(label_state, links, is_sent_without_label, withheld)
+RESALEHUB_DESCRIBE(label_state, links, is_sent_without_label, withheld, pays_outbound_last)
 
 // -- commands of people, and the events -----------------------------------------------------------
 

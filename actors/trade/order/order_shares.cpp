@@ -156,14 +156,18 @@ void take_postage(ledger::sale_shares& shares, const state& s) {
     shares.postage_held += held;
     shares.earning -= held;
   };
-  const auto outbound = labels.links.find(0);
-  if (outbound != labels.links.end() && outbound->second.is_used()) {
-    pay(outbound->second, !outbound->second.was_undelivered);
-  } else if (!labels.is_sent_without_label) {
-    hold(s.details.delivery_fee);
-  }
+  const auto take_outbound = [&] {
+    const auto outbound = labels.links.find(0);
+    if (outbound != labels.links.end() && outbound->second.is_used()) {
+      pay(outbound->second, !outbound->second.was_undelivered);
+    } else if (!labels.is_sent_without_label) {
+      hold(s.details.delivery_fee);
+    }
+  };
+  if (!labels.pays_outbound_last) take_outbound();
   for (const auto& [number, link] : labels.links)
     if (number > 0 && link.is_used() && !link.is_paid_by_buyer) pay(link, true);
+  if (labels.pays_outbound_last) take_outbound();
   // A cancelled label works until the carrier has voided it, which may be after the payout.
   for (const auto& [number, link] : labels.links)
     if (s.details.terms.safeguards && link.is_given_up && link.may_cost() && !link.is_used() &&

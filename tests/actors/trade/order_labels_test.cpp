@@ -100,6 +100,14 @@ class sale_with_label {
     CHECK(posted[account_kind::payment] == sent.refunded + charged_back - 2500);
     return sent.refunded;
   }
+  /// Lets the payment report that all refunds have arrived, except this part of them.
+  sale_with_label& settle_all_but(std::int64_t owed) {
+    auto sent = reported_;
+    sent.version = ++reported_.version;
+    sent.refunded -= owed;
+    sent.refunding = owed;
+    return run(its_payment, sent);
+  }
   phase status() const { return rules.state().phase; }
 
   given<state, command, event, query> rules{this_order};
@@ -235,6 +243,19 @@ TEST_CASE("a cancellation voids the label, and the seller pays for a used one", 
   CHECK(one.report(stage::in_transit).status() == phase::cancelled);
   CHECK((one.debt == 500 && one.posted[account_kind::seller] == -500));
   CHECK(one.posted[account_kind::postage] == 500);
+}
+
+TEST_CASE("the rest of an earning pays for a used label before a void one", "[order][label]") {
+  const auto debt_with_first_label_in = [](std::uint32_t format) {
+    sale_with_label one;
+    one.rules.in_format(format);
+    one.run(seller, get_label).report(stage::ready).rules.in_format(9);
+    one.run(seller, replace(0)).report(void_accepted).report(stage::ready, 101);
+    one.run(seller, cancel{}).report(stage::voided, 101).settle_all_but(500);
+    return one.report(stage::in_transit).debt;
+  };
+  CHECK(debt_with_first_label_in(9) == 0);
+  CHECK(debt_with_first_label_in(8) == 500);  // as its postings say
 }
 
 TEST_CASE("a refund or chargeback after the delivery leaves the postage paid", "[order][label]") {

@@ -942,6 +942,7 @@ TEST_CASE("golden bytes of order events decode", "[order]") {
        adopted{self, {purchase, sold(), phase::shipped, noon, box, {90, 5, 300}}, 2},
        withdrawal_carried_out{{"withdraw", phase::returning, entry}},
        labels_changed{{.links = {{0, {.id = nth<shipment_id>(1)}}}, .withheld = 5}},
+       labels_changed{{.pays_outbound_last = true}},
        parts_assigned{nth<refund_id>(1), {{{1, 2}}, 3, 4, {{2, 5}}}},
        bundle_recounted{{{1, 50}}},
        refund_delayed{490},
