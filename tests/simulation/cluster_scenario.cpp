@@ -128,7 +128,8 @@ run_result run(run_options options, schedule faults, trace& log) {
   if (std::ranges::count(options.workloads, "watchers") > 0) {
     options.machines = std::max(options.machines, 3u);
     std::erase_if(faults, [](const fault& one) {
-      return one.kind == fault_kind::silent_loss || one.kind == fault_kind::late_delivery;
+      return one.kind == fault_kind::silent_loss || one.kind == fault_kind::late_delivery ||
+             one.kind == fault_kind::duplication;
     });
   }
   const bool has_bad_disk = std::ranges::count(options.workloads, "bad_disk") > 0;

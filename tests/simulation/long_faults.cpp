@@ -24,6 +24,9 @@ class rows_without_controller final : public write_visitor {
   const std::string controller_ = keys::entity_record_key(0, controller_id());
 };
 
+/// No workload gives one attempt of a keyed request more time.
+constexpr milliseconds client_attempt_max{5000};
+
 bool has_keyed_client_request(std::string_view bytes) {
   const auto is_of_client = [](const remote_request& one) {
     return one.mode == request_mode::keyed && !one.day;
@@ -51,6 +54,8 @@ void simulated_cluster::pass_days(const fault& one) {
   skip_time(std::chrono::days{one.strength});
   // A client's key lasts for a day. Only copies of deliveries must be harmless at any age.
   network_.expire_late_messages(has_keyed_client_request);
+  // A node that forwards such a request repeats it until a deadline on the monotonic clock.
+  for (auto& each : machines_) each->clock->advance_monotonic(client_attempt_max);
 }
 
 outside_providers& simulated_cluster::use_outside_providers() {

@@ -24,6 +24,7 @@ class node_clock final : public clock_port {
   void jump(milliseconds by);
   /// Like `jump`, for time that really passes, so `correct` keeps it.
   void skip(milliseconds by);
+  void advance_monotonic(milliseconds by) { monotonic_ns_ += by.count() * millisecond_ns; }
   void drift(std::int64_t per_million);
   void freeze();
   /// Continues from the time at which the clock was frozen.
