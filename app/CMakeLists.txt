@@ -26,6 +26,7 @@ add_library(resalehub_commands STATIC
   command_line.cpp
   console.cpp
   ctl_command.cpp
+  ctl_health.cpp
   ctl_regions.cpp
   ctl_restore.cpp
   ctl_top.cpp
@@ -104,5 +105,10 @@ add_executable(resalehub
 )
 set_target_properties(resalehub PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 target_link_libraries(resalehub PRIVATE resalehub_commands resalehub_drivers resalehub_gateway)
+# Of the copies of an inline function, such as std::string::append, the linker keeps the first. So
+# the better optimised libraries are also named before the other code.
+foreach(library base runtime entity ports storage routing server cluster search)
+  target_link_options(resalehub PRIVATE $<TARGET_FILE:resalehub_${library}>)
+endforeach()
 set_target_properties(resalehub resalehub_commands PROPERTIES IS_COLD ON)
 reuse_headers_of(resalehub_gateway resalehub resalehub_commands)

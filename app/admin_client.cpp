@@ -103,16 +103,31 @@ bool admin_client::is_ready() { return send({"GET", "/readyz", ""}).ok(); }
 
 result<std::string> admin_client::metrics() { return send({"GET", "/metrics", ""}); }
 
-result<parsed_json<std::vector<node_summary>>> admin_client::nodes() {
-  return fetch<std::vector<node_summary>>({"GET", "/admin/nodes", ""});
+result<parsed_json<std::vector<node_summary>>> admin_client::nodes(const std::string& query) {
+  return fetch<std::vector<node_summary>>({"GET", "/admin/nodes" + query, ""});
 }
 
-result<parsed_json<std::vector<partition_summary>>> admin_client::partitions() {
-  return fetch<std::vector<partition_summary>>({"GET", "/admin/partitions", ""});
+result<parsed_json<std::vector<partition_summary>>> admin_client::partitions(const std::string& query) {
+  return fetch<std::vector<partition_summary>>({"GET", "/admin/partitions" + query, ""});
 }
 
-result<parsed_json<std::vector<replica_summary>>> admin_client::replicas() {
-  return fetch<std::vector<replica_summary>>({"GET", "/admin/replicas", ""});
+result<parsed_json<std::vector<replica_summary>>> admin_client::replicas(const std::string& query) {
+  return fetch<std::vector<replica_summary>>({"GET", "/admin/replicas" + query, ""});
+}
+
+result<parsed_json<std::vector<node_health>>> admin_client::health() {
+  return fetch<std::vector<node_health>>({"GET", "/admin/health", ""});
+}
+
+result<std::string> admin_client::inject_node_fault(const std::string& node,
+                                                    const node_fault_body& fault) {
+  return send({"PUT", admin_url_path_of_node(node) + "/fault", to_json(fault)});
+}
+
+result<parsed_json<node_summary>> admin_client::set_maintenance(const std::string& node,
+                                                                bool is_on) {
+  const auto path = admin_url_path_of_node(node) + "/maintenance";
+  return fetch<node_summary>({is_on ? "POST" : "DELETE", path, is_on ? "{}" : ""});
 }
 
 result<parsed_json<entity_location>> admin_client::locate_entity(const std::string& id) {

@@ -20,6 +20,7 @@
 #include "gateway/api/operations/backups.hpp"
 #include "gateway/api/operations/cluster_admin_views.hpp"
 #include "gateway/api/operations/faults.hpp"
+#include "gateway/api/operations/node_health.hpp"
 #include "gateway/api/operations/restore.hpp"
 #include "gateway/providers/http_client.hpp"
 #include "search/client.hpp"
@@ -46,9 +47,12 @@ class admin_client {
 
   bool is_ready();
   result<std::string> metrics();  ///< returns the text of GET /metrics
-  result<parsed_json<std::vector<node_summary>>> nodes();
-  result<parsed_json<std::vector<partition_summary>>> partitions();
-  result<parsed_json<std::vector<replica_summary>>> replicas();
+  /// `query` is the query of the route, with its question mark.
+  result<parsed_json<std::vector<node_summary>>> nodes(const std::string& query = {});
+  result<parsed_json<std::vector<partition_summary>>> partitions(const std::string& query = {});
+  result<parsed_json<std::vector<replica_summary>>> replicas(const std::string& query = {});
+  result<parsed_json<std::vector<node_health>>> health();
+  result<std::string> inject_node_fault(const std::string& node, const node_fault_body& fault);
   result<parsed_json<fault_status>> read_fault();
   result<parsed_json<fault_status>> set_fault(const fault_body& fault);
   result<parsed_json<fault_status>> end_fault();
@@ -89,6 +93,7 @@ class admin_client {
   /// Starts to move all replicas of a node to other nodes. Returns before they have moved.
   result<parsed_json<node_summary>> start_drain(const std::string& node);
   result<parsed_json<node_summary>> cancel_drain(const std::string& node);
+  result<parsed_json<node_summary>> set_maintenance(const std::string& node, bool is_on);
   result<parsed_json<node_summary>> remove_drained_node(const std::string& node);
   result<parsed_json<node_summary>> remove_dead_node(const std::string& node);
   /// Starts to make `node` the leader of the partition. Returns before it leads.

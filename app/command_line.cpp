@@ -307,8 +307,26 @@ void add_fault_commands(CLI::App& fault, ctl_options& set) {
   delay->add_option("--ms", set.fault_delay_ms, "The delay.")
       ->required()
       ->check(CLI::Range(1, 60'000));
-  add("show", "Show how many commands the fault has hit.", ctl_action::show_fault);
-  add("end", "End the fault, and release the delayed commands.", ctl_action::end_fault);
+  auto* slow = add("slow-disk", "Delay each sync of a node's disk.", ctl_action::set_node_fault);
+  auto* hang = add("hang-disk", "Hang a node's disk. After 60 s, the node ends its process.",
+                   ctl_action::set_node_fault);
+  auto* cut = add("cut-link", "Cut the link between two nodes.", ctl_action::set_node_fault);
+  for (auto* command : {slow, hang, cut}) {
+    command->add_option("NODE", set.name, "The node's name.")
+        ->required()
+        ->check(check_url_path_segment);
+    command->add_option("--seconds", set.node_fault_seconds, "The fault ends after this time.")
+        ->check(CLI::Range(1, 600))
+        ->capture_default_str();
+  }
+  slow->add_option("--ms", set.fault_delay_ms, "The delay.")
+      ->required()
+      ->check(CLI::Range(1, 60'000));
+  cut->add_option("PEER", set.fault_peer, "The name of the other node.")
+      ->required()
+      ->check(check_url_path_segment);
+  add("show", "Show the faults, and how many commands they have hit.", ctl_action::show_fault);
+  add("end", "End all faults, and release the delayed commands.", ctl_action::end_fault);
 }
 
 void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
@@ -321,6 +339,7 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
   add("nodes", "List the nodes.", ctl_action::nodes);
   add("partitions", "List the partitions with their leaders and replicas.", ctl_action::partitions);
   add("replicas", "Show how far the log of each replica is.", ctl_action::replicas);
+  add("health", "Show the state of each node, its syncs and its round trips.", ctl_action::health);
   add("regions", "List the regions, their leaders and the cost of losing one.",
       ctl_action::regions);
   auto* where = add("where", "Show on which nodes an entity is stored.", ctl_action::where);
@@ -352,6 +371,10 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
       ->check(names_payment)
       ->excludes(confirm, refund);
   auto* keep = add("keep", "Cancel the drain of a node.", ctl_action::keep);
+  auto* maintenance =
+      add("maintenance", "Take a node's leaderships away, but not its replicas, as for a reboot.",
+          ctl_action::maintenance);
+  maintenance->add_flag("--off", set.off, "Let the node lead again.");
   auto* remove =
       add("remove", "Remove a drained node from the cluster for good.", ctl_action::remove);
   auto* transfer =
@@ -365,7 +388,7 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
   resizing->add_flag("--on", set.on, "Let the cluster split and merge them from now on.")
       ->excludes(resizing->add_flag("--off", set.off, "Keep the partitions as they are."));
   auto* top = add("top", "Show every second what the nodes are doing.", ctl_action::top);
-  add_fault_commands(*ctl.add_subcommand("fault", "Inject a fault into the actors of a sandbox."),
+  add_fault_commands(*ctl.add_subcommand("fault", "Inject a fault into a sandbox."),
                      set);
   auto* index = ctl.add_subcommand("index", "Check the search index.");
   index->require_subcommand(1)->fallthrough();
@@ -397,7 +420,7 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
     command->add_option("ID", set.name, "The entity's id.")
         ->required()
         ->check(check_url_path_segment);
-  for (auto* command : {drain, keep, remove, transfer})
+  for (auto* command : {drain, keep, maintenance, remove, transfer})
     command->add_option("NODE", set.name, "The node's name.")
         ->required()
         ->check(check_url_path_segment);

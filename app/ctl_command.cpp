@@ -8,6 +8,7 @@
 
 #include "app/admin_client.hpp"
 #include "app/console.hpp"
+#include "app/ctl_health.hpp"
 #include "app/ctl_regions.hpp"
 #include "app/ctl_restore.hpp"
 #include "app/ctl_top.hpp"
@@ -41,16 +42,18 @@ std::string format_slots(std::uint32_t first, std::uint32_t count) {
   return count == 0 ? "none" : std::to_string(first) + "-" + std::to_string(first + count - 1);
 }
 
-std::string format_nodes(const std::vector<node_summary>& nodes) {
+std::string format_nodes(const std::vector<node_summary>& nodes,
+                         const std::map<std::string, std::string>& health) {
   std::vector<text_row> rows;
   for (const auto& node : nodes)
     rows.push_back(
         {node.node, node.state, node.reachable ? "yes" : "no",
          node.region.empty() ? "none" : node.region, node.http.empty() ? "none" : node.http,
          node.admin, std::to_string(node.leaders), std::to_string(node.replicas),
-         node.role.value_or("all"), join_names(node.labels.value_or(std::vector<std::string>{}))});
+         node.role.value_or("unknown"), join_names(node.labels.value_or(std::vector<std::string>{})),
+         health.contains(node.node) && node.state != "removed" ? health.at(node.node) : "unknown"});
   return format_table({"NODE", "STATE", "REACHABLE", "REGION", "HTTP", "ADMIN", "LEADERS",
-                       "REPLICAS", "ROLE", "LABELS"},
+                       "REPLICAS", "ROLE", "LABELS", "HEALTH"},
                       rows);
 }
 
@@ -119,6 +122,27 @@ std::string format_verification(const verify::verification& found) {
          to_string(found.violations.size()) + " violations";
 }
 
+std::string format_partitions(const std::vector<partition_summary>& partitions) {
+  std::vector<text_row> rows;
+  for (const auto& partition : partitions)
+    rows.push_back({std::to_string(partition.partition), partition.leader.value_or("none"),
+                    join_names(partition.replicas), join_names(partition.learners),
+                    partition.slots
+                        ? format_slots(partition.first_slot.value_or(0), *partition.slots)
+                        : "unknown",
+                    partition.home.value_or("none")});
+  return format_table({"PARTITION", "LEADER", "REPLICAS", "LEARNERS", "SLOTS", "HOME"}, rows);
+}
+
+std::string format_replicas(const std::vector<replica_summary>& replicas, bool is_local) {
+  std::vector<text_row> rows;
+  for (const auto& one : replicas)
+    rows.push_back({std::to_string(one.partition), one.node, one.is_leader ? "leader" : "follower",
+                    std::to_string(one.index), is_local ? "unknown" : std::to_string(one.behind),
+                    one.snapshot_bytes ? std::to_string(*one.snapshot_bytes >> 10) : "none"});
+  return format_table({"PARTITION", "NODE", "ROLE", "INDEX", "BEHIND", "SNAPSHOT_KIB"}, rows);
+}
+
 /// Returns the node with this name, or null. A new node may have the name of a removed one: then
 /// returns the new one.
 const node_summary* find_node(const std::vector<node_summary>& nodes, const std::string& name) {
@@ -166,6 +190,10 @@ class ctl_command {
   int run_top();
   std::vector<top_row> sample_node_metrics(const std::vector<node_summary>& nodes);
 
+  /// Prints the table of a list. If the cluster cannot answer, it prints the error, and the table of
+  /// what one node knows. `read` takes the query of the route.
+  template <class Read, class Format>
+  int print_list(Read read, Format format) const;
   int print_node(const result<parsed_json<node_summary>>& node);
 
   const ctl_options& options_;
@@ -181,6 +209,9 @@ int ctl_command::run() {
     case ctl_action::nodes: return list_nodes();
     case ctl_action::partitions: return list_partitions();
     case ctl_action::replicas: return list_replicas();
+    case ctl_action::health: return run_ctl_health(options_, cluster_);
+    case ctl_action::maintenance: return run_ctl_maintenance(options_, cluster_, signals_);
+    case ctl_action::set_node_fault: return run_ctl_node_fault(options_, cluster_);
     case ctl_action::kill_actor: return kill_actor();
     case ctl_action::set_fault: return set_fault();
     case ctl_action::show_fault: return print_fault(cluster_.read_fault());
@@ -219,40 +250,41 @@ int ctl_command::run() {
 
 int ctl_command::print_node(const result<parsed_json<node_summary>>& node) {
   if (!node) return print_refusal(node.problem().detail);
-  return print(options_.json ? node->json : format_nodes({node->value}));
+  return print(options_.json ? node->json : format_nodes({node->value}, read_health_sentences(cluster_)));
+}
+
+template <class Read, class Format>
+int ctl_command::print_list(Read read, Format format) const {
+  const auto list = read("");
+  if (list) return print(options_.json ? list->json : format(list->value, false));
+  print_refusal(list.problem().detail);
+  if (options_.json || !list.problem().retryable()) return exit_refused;
+  if (const auto known = read("?local=1")) {
+    print_refusal("This is what one node knows. It may be outdated.");
+    print(format(known->value, true));
+  }
+  return exit_refused;
 }
 
 int ctl_command::list_nodes() {
-  const auto nodes = cluster_.nodes();
-  if (!nodes) return print_refusal(nodes.problem().detail);
-  return print(options_.json ? nodes->json : format_nodes(nodes->value));
+  return print_list([&](const std::string& query) { return cluster_.nodes(query); },
+                    [&](const auto& nodes, bool) {
+                      return format_nodes(nodes, read_health_sentences(cluster_));
+                    });
 }
 
 int ctl_command::list_partitions() {
-  const auto partitions = cluster_.partitions();
-  if (!partitions) return print_refusal(partitions.problem().detail);
-  if (options_.json) return print(partitions->json);
-  std::vector<text_row> rows;
-  for (const auto& partition : partitions->value)
-    rows.push_back({std::to_string(partition.partition), partition.leader.value_or("none"),
-                    join_names(partition.replicas), join_names(partition.learners),
-                    partition.slots
-                        ? format_slots(partition.first_slot.value_or(0), *partition.slots)
-                        : "unknown",
-                    partition.home.value_or("none")});
-  return print(
-      format_table({"PARTITION", "LEADER", "REPLICAS", "LEARNERS", "SLOTS", "HOME"}, rows));
+  return print_list([&](const std::string& query) { return cluster_.partitions(query); },
+                    [](const auto& partitions, bool) { return format_partitions(partitions); });
 }
 
 int ctl_command::list_replicas() {
-  const auto replicas = cluster_.replicas();
-  if (!replicas) return print_refusal(replicas.problem().detail);
-  if (options_.json) return print(replicas->json);
-  std::vector<text_row> rows;
-  for (const auto& one : replicas->value)
-    rows.push_back({std::to_string(one.partition), one.node, one.is_leader ? "leader" : "follower",
-                    std::to_string(one.index), std::to_string(one.behind)});
-  return print(format_table({"PARTITION", "NODE", "ROLE", "INDEX", "BEHIND"}, rows));
+  const auto read = [&](const std::string& query) {
+    auto replicas = cluster_.replicas(query.empty() && !options_.json ? "?snapshots=1" : query);
+    const bool is_older = !replicas && replicas.problem().code == code::unknown_parameter;
+    return is_older && query.empty() ? cluster_.replicas() : replicas;
+  };
+  return print_list(read, format_replicas);
 }
 
 int ctl_command::kill_actor() {
@@ -281,7 +313,9 @@ int ctl_command::print_fault(const result<parsed_json<fault_status>>& status) co
   const auto state = left_ms > 0
                          ? "the fault ends in " + std::to_string((left_ms + 999) / 1000) + " s"
                          : "no fault is active";
-  return print(state + "; hits of " + message.value_or("commands") + ": " + std::to_string(hits));
+  const auto of_nodes = options_.action == ctl_action::show_fault ? describe_node_faults(cluster_) : "";
+  if (!of_nodes.empty() && !message) return print(of_nodes);
+  return print(of_nodes + state + "; hits of " + message.value_or("commands") + ": " + std::to_string(hits));
 }
 
 int ctl_command::list_regions() {
@@ -353,8 +387,10 @@ int ctl_command::apply_connection() {
 }
 
 int ctl_command::drain_node() {
+  const auto warning = find_drain_warning(cluster_, options_.name);
   const auto started = cluster_.start_drain(options_.name);
   if (!started) return print_refusal(started.problem().detail);
+  if (warning) print_error(*warning);
   return wait_for_drain();
 }
 
@@ -386,6 +422,10 @@ int ctl_command::wait_for_drain() {
 int ctl_command::transfer_leader() {
   const auto started = cluster_.start_leader_transfer(options_.partition, options_.name);
   if (!started) return print_refusal(started.problem().detail);
+  if (const auto health = read_health_sentences(cluster_)[options_.name];
+      health.starts_with(options_.name))
+    print_error(options_.name + " will hand the leadership on, because it is not well (" + health +
+                ")");
   return wait_for_new_leader();
 }
 

@@ -17,12 +17,14 @@ enum class ctl_action {
   nodes,
   partitions,
   replicas,
+  health,
   regions,
   where,
   inspect,
   trace,
   drain,
   keep,
+  maintenance,
   remove,
   transfer,
   split,
@@ -33,6 +35,7 @@ enum class ctl_action {
   restore,
   kill_actor,
   set_fault,
+  set_node_fault,
   show_fault,
   end_fault,
   top,
@@ -61,7 +64,9 @@ struct ctl_options {
   market_import::import_options import_file;
   std::int64_t fault_times = 1;
   std::int64_t fault_seconds = 60;
-  std::int64_t fault_delay_ms = 0;  ///< 0 drops the commands
+  std::int64_t node_fault_seconds = 30;  ///< shorter, because a disk that hangs ends its node
+  std::int64_t fault_delay_ms = 0;       ///< 0 drops the commands, or hangs the disk
+  std::string fault_peer;                ///< the other end of the link to cut
   std::uint32_t partition = 0;
   std::int64_t times = 0;   ///< `top` ends after so many tables; 0: no limit
   std::uint64_t as_of = 0;  ///< `inspect` shows the entity after this event; 0: now
@@ -69,7 +74,7 @@ struct ctl_options {
   bool history = false;  ///< `inspect` also prints the entity's events
   bool open = false;     ///< `format` opens the gate
   bool on = false;       ///< `resizing` turns automatic splits and merges on
-  bool off = false;
+  bool off = false;      ///< also ends the maintenance of a node
   bool confirm = false;          ///< `restore` lets the market replace the original
   bool release = false;          ///< `restore` does not wait for the providers
   std::string refunded_payment;  ///< for `restore`, like the next one

@@ -22,6 +22,7 @@
 #include "app/owner_invitation.hpp"
 #include "base/described.hpp"
 #include "base/encoding/json.hpp"
+#include "cluster/node/health/other_clusters.hpp"
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "config/cores.hpp"
@@ -42,6 +43,23 @@ std::string join_words(const std::vector<std::string>& words) {
   std::string line;
   for (const auto& word : words) line += (line.empty() ? "" : " ") + word;
   return line;
+}
+
+/// Returns the nodes that were not removed. A node that was down at its removal does not know of it,
+/// so the newest list of any node counts. An emptied folder joins again as a new node.
+std::vector<local_node> without_removed(std::vector<local_node> nodes) {
+  roster newest;
+  for (const auto& node : nodes)
+    if (auto known = read_roster(node.dir); known && known->version > newest.version)
+      newest = *std::move(known);
+  std::erase_if(nodes, [&](const local_node& node) {
+    bool is_removed = false;
+    for (const auto& one : newest.nodes)
+      if (one.name == node.node) is_removed = one.standing == "removed";
+    const auto has_data = data_directory::is_initialised(node.dir);
+    return is_removed && has_data && *has_data;
+  });
+  return nodes;
 }
 
 // -- the command ----------------------------------------------------------------------------------
@@ -139,7 +157,7 @@ result<done> up_command::start_nodes() {
   if (options_.add) return add_node();
   if (auto opened = open_or_create_cluster(); !opened) return opened;
   if (auto initialised = init_first_node(); !initialised) return initialised;
-  for (const auto& node : cluster_->nodes())
+  for (const auto& node : without_removed(cluster_->nodes()))
     if (auto started = start_node(node); !started) return started;
   return done{};
 }
@@ -263,7 +281,7 @@ admin_client up_command::make_client(const node_process& process) const {
 bool up_command::is_fully_replicated(const node_process& responding) const {
   const auto partitions = make_client(responding).partitions();
   if (!partitions) return false;
-  const auto replicas = std::min(replication_, cluster_->nodes().size());
+  const auto replicas = std::min(replication_, processes_.size());
   return std::all_of(partitions->value.begin(), partitions->value.end(),
                      [&](const partition_summary& partition) {
                        return partition.replicas.size() >= replicas && partition.leader;

@@ -18,6 +18,11 @@ RESALEHUB_BUG(lost_entries_ignored, "a leader does not resend the entries that a
 RESALEHUB_BUG(table_damage_ignored, "the check of the table files does not report damage")
 RESALEHUB_BUG(checksums_ignored, "a replica stays although a majority has other rows")
 
+// -- sick nodes -----------------------------------------------------------------------------------
+RESALEHUB_BUG(hanging_disk_ignored, "a node whose disk hangs keeps its leaderships")
+RESALEHUB_BUG(slow_disk_ignored, "a node whose syncs are much slower than its peers' keeps its leaderships")
+RESALEHUB_BUG(cut_link_ignored, "two nodes that cannot reach each other keep their leaderships")
+
 // -- snapshots ------------------------------------------------------------------------------------
 RESALEHUB_BUG(snapshot_over_newer, "a snapshot overwrites a newer state")
 RESALEHUB_BUG(snapshot_leaves_rows, "installing a snapshot keeps rows that the snapshot does not have")

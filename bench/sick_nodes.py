@@ -4,7 +4,8 @@
 
 Each row has a new cluster. Buyers make ten keyed purchases a second at the nodes that are ready,
 and repeat none. After a time without a fault, the node that leads partition 0 falls sick. That node
-also runs the controller, so it is the worst choice.
+also runs the controller, so it is the worst choice. In the last rows no node is sick, and none may
+be named.
 """
 
 import argparse
@@ -13,6 +14,7 @@ import concurrent.futures
 import contextlib
 import dataclasses
 import http.client
+import itertools
 import json
 import os
 import pathlib
@@ -39,18 +41,22 @@ from harness.waiting import wait_until  # noqa: E402
 
 PURCHASES_PER_S = 10
 PEOPLE = 12  # of each kind, so that most pairs of partitions take part
-WELL_S, SETTLING_S, SICK_S = 8, 20, 35  # the last two count from the start of the fault
+WELL_S = 8
+QUICK_S, SETTLING_S, SICK_S = 5, 20, 35  # these count from the start of the fault
 RESPONSE_S_MAX = 12  # a node gives up after 10 s
 WORKING_S_MAX = 1  # a slower purchase does not count as working
+REGION_TRIPS_S = {frozenset((0, 1)): 0.09, frozenset((1, 2)): 0.2, frozenset((0, 2)): 0.28}
 
 
 class Market:
     """Nodes whose disks, and whose links to each other, can be changed one by one."""
 
-    def __init__(self, count: int, cleanup: contextlib.ExitStack) -> None:
+    def __init__(self, count: int, has_regions: bool, cleanup: contextlib.ExitStack) -> None:
+        self.has_regions = has_regions
         self.links: dict[frozenset[int], Link] = collections.defaultdict(Link)
         self.disks = [cleanup.enter_context(KillAfterSync()) for _ in range(count)]
         self.nodes: list[Node] = []
+        self.lost: set[Node] = set()
         for number in range(count):
             self.nodes.append(self.make_node(number))
             cleanup.callback(self.nodes[-1].discard)
@@ -60,6 +66,8 @@ class Market:
     def make_node(self, number: int) -> Node:
         options = start_proxy(free_port(), lambda port: self.link(number, self.node_at(port)))
         options |= {"node.name": f"n{number + 1}", "cluster.partitions": 12}
+        if self.has_regions:
+            options["node.region"] = f"r{number % 3}"
         if self.nodes:
             options["join"] = self.nodes[0].options["links.advertise"]
         return Node(options, self.disks[number].environment)
@@ -87,7 +95,8 @@ class Market:
                 and min(counts) >= max(1, max(counts) - 1))
 
     def count_elections(self) -> int:
-        return sum(int(metric(node, "resalehub_elections_won_total")) for node in self.nodes)
+        return sum(int(metric(node, "resalehub_elections_won_total"))
+                   for node in self.nodes if node not in self.lost)
 
 
 # -- faults: each yields the seconds until its next step -------------------------------------------
@@ -132,6 +141,29 @@ def flap_links(market: Market, sick: int) -> Iterator[float]:
         yield 3
 
 
+def slow_all_disks(market: Market, _: int) -> Iterator[float]:
+    for disk in market.disks:
+        disk.delay(0.1)
+    yield SICK_S
+
+
+def spread_over_regions(market: Market, _: int) -> Iterator[float]:
+    for one, other in itertools.combinations(range(len(market.nodes)), 2):
+        regions = frozenset((one % 3, other % 3))
+        market.link(one, other).round_trip_s = REGION_TRIPS_S.get(regions, 0)
+    yield SICK_S
+
+
+def lose_region(market: Market, sick: int) -> Iterator[float]:
+    next(spread_over_regions(market, sick))
+    yield 10
+    market.lost = set(market.nodes[1::3])  # the middle region; its clients move on first
+    yield 5
+    for node in market.lost:
+        node.kill()
+    yield SICK_S
+
+
 Fault = Callable[[Market, int], Iterator[float]]
 FAULTS: dict[str, Fault] = {
     "a hanging disk": hang_disk,
@@ -140,6 +172,9 @@ FAULTS: dict[str, Fault] = {
     "round trips of 200 ms": slow_links,
     "90 % pauses": stutter,
     "links that are silent for 2 s in every 5": flap_links,
+    "(all have) syncs of 100 ms": slow_all_disks,
+    "(all have) regions at 90, 200 and 280 ms": spread_over_regions,
+    "(all have) those regions, and one is lost": lose_region,
 }
 
 
@@ -158,8 +193,8 @@ class Buyers:
         shop = RetryingMarket(market.nodes[0].http)
         self.listings = [shop.seller().sell(quantity=1000)["id"] for _ in range(PEOPLE)]
         self.tokens = [shop.person().api.token for _ in range(PEOPLE)]
-        self.nodes = market.nodes
-        self.complaints: dict[Node, tuple[float, str]] = {}  # the first one in /readyz
+        self.market = market
+        self.complaints: dict[str, tuple[float, str]] = {}  # the first one about each node
         self.unready: set[Node] = set()
         self.purchases: list[Purchase] = []
 
@@ -174,12 +209,19 @@ class Buyers:
                 self.unready.discard(node)
             else:
                 self.unready.add(node)
-                if response:
-                    self.complaints.setdefault(node, (time.monotonic(), response.json["detail"]))
+            yield 0.25
+
+    def check_health(self, node: Node) -> Iterator[float]:
+        """Notes what the node says about itself."""
+        while True:
+            for one in fetch(node.admin, "/admin/health")[1] or []:
+                if one["node"] == node.options["node.name"] and one["sentence"]:
+                    self.complaints.setdefault(one["node"], (time.monotonic(), one["sentence"]))
             yield 0.25
 
     def buy(self) -> None:
-        node = random.choice([one for one in self.nodes if one not in self.unready] or self.nodes)
+        running = [one for one in self.market.nodes if one not in self.market.lost]
+        node = random.choice([one for one in running if one not in self.unready] or running)
         body = {"listing_id": random.choice(self.listings), "quantity": 1,
                 "complete": {"payment_method": CARD}}
         fields = {"Authorization": f"Bearer {random.choice(self.tokens)}",
@@ -217,12 +259,13 @@ def median_ms(purchases: list[Purchase]) -> str:
 def measure(count: int, fault: Fault) -> list[str]:
     """Returns the cells of a row."""
     with contextlib.ExitStack() as cleanup:
-        market = Market(count, cleanup)
+        market = Market(count, fault in (spread_over_regions, lose_region), cleanup)
         buyers = Buyers(market)
         pool = cleanup.enter_context(
             concurrent.futures.ThreadPoolExecutor(PURCHASES_PER_S * RESPONSE_S_MAX))
         for node in market.nodes:
             cleanup.enter_context(repeating(buyers.check_readiness(node)))
+            cleanup.enter_context(repeating(buyers.check_health(node)))
         with repeating(buyers.keep_buying(pool)):
             time.sleep(WELL_S)
             sick = int(market.partitions()[0]["leader"].removeprefix("n")) - 1
@@ -236,14 +279,15 @@ def measure(count: int, fault: Fault) -> list[str]:
     during = [one for one in buyers.purchases if one.began_at >= sick_at]
     harmed_s = max((one.began_at + min(one.seconds, WORKING_S_MAX) - sick_at for one in during
                     if one.has_failed or one.seconds > WORKING_S_MAX), default=0)
-    complaint = buyers.complaints.get(market.nodes[sick])
+    complaints = [f"{at - sick_at:.1f} s: {text}" for at, text in sorted(buyers.complaints.values())]
     return [
         f"{harmed_s:.1f} s" if harmed_s < SICK_S - 5 else "never",
         f"{sum(one.has_failed for one in during)} of {len(during)}",
         median_ms([one for one in buyers.purchases if one.began_at < sick_at]),
+        median_ms([one for one in during if QUICK_S <= one.began_at - sick_at < 2 * QUICK_S]),
         median_ms([one for one in during if one.began_at >= sick_at + SETTLING_S]),
         str(late_elections),
-        f"{complaint[0] - sick_at:.1f} s: {complaint[1]}" if complaint else "nothing",
+        "; ".join(complaints) or "nothing",
     ]
 
 
@@ -258,8 +302,9 @@ def main() -> None:
         parser.error(f"no fault has the word {options.only!r}: {'; '.join(FAULTS)}")
     os.environ["RESALEHUB_BINARY"] = os.path.abspath(options.program)
     print("| One node has | Nodes | All purchases work after | Failed | Median before, ms "
-          f"| After {SETTLING_S} s | Elections after {SETTLING_S} s | Its `/readyz` says |")
-    print("| --- " * 8 + "|")
+          f"| After {QUICK_S} s | After {SETTLING_S} s | Elections after {SETTLING_S} s "
+          "| The nodes say |")
+    print("| --- " * 9 + "|")
     for name, fault in faults.items():
         for count in options.nodes:
             print("|", " | ".join([name, str(count), *measure(count, fault)]), "|", flush=True)

@@ -42,9 +42,14 @@ add_library(resalehub_cluster STATIC
   node/controller_actor.cpp
   node/format_gate.cpp
   node/forwarding_actor.cpp
+  node/health/diagnosis.cpp
   node/health/file_check.cpp
+  node/health/health_watch.cpp
+  node/health/injected_faults.cpp
+  node/health/link_meter.cpp
   node/health/other_clusters.cpp
   node/health/outage_watch.cpp
+  node/health/probation.cpp
   node/health/replica_comparison.cpp
   node/health/write_watch.cpp
   node/idle_partitions.cpp

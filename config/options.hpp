@@ -217,8 +217,8 @@ struct options {
       "Whether the safeguards against cheating apply, until the owner has saved their own choice."};
   option<bool> admin_faults{
       all, "admin.faults", false,
-      "Whether operators can kill actors, and drop or delay commands, through this node. A node "
-      "with a live payment provider refuses to start with it."};
+      "Whether operators can kill actors, drop or delay commands, slow down disks and cut links "
+      "through this node. A node with a live payment provider refuses to start with it."};
 
   // -- limits of an HTTP connection ---------------------------------------------------------------
   option<std::int64_t> limits_request_line_bytes{
@@ -648,7 +648,8 @@ struct options {
       "cluster.election_ticks",
       6,
       {3, 1000},
-      "Ticks without a message from the leader after which the followers elect another one."};
+      "Ticks without a message from the leader after which the followers elect another one. "
+      "Unless you set it, it grows with the measured round trips and syncs, up to 5 s."};
   option<std::int64_t> cluster_heartbeat_ticks{
       all, "cluster.heartbeat_ticks", 2, {1, 100}, "Ticks between two heartbeats of a leader."};
   option<std::vector<std::string>> cluster_homes{
@@ -690,7 +691,8 @@ struct options {
       "cluster.leader_wait_ms",
       1500,
       {0, 60'000},
-      "How long a request waits for a partition that has no leader. Afterwards it gets 503."};
+      "How long a request waits for a partition that has no leader. Afterwards it gets 503. Unless "
+      "you set it, it grows with the election timeout."};
   option<milliseconds> cluster_handover_ms{
       all,
       "cluster.handover_ms",

@@ -247,6 +247,7 @@ add_library(resalehub_gateway STATIC
   api/operations/documentation.cpp
   api/operations/entity_trace.cpp
   api/operations/faults.cpp
+  api/operations/node_health.cpp
   api/operations/founded_cluster.cpp
   api/operations/machine_setup.cpp
   api/operations/monitoring.cpp

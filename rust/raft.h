@@ -42,6 +42,8 @@ resalehub_raft_group* resalehub_raft_start(const uint8_t* start, size_t size);
 void resalehub_raft_free(resalehub_raft_group* group);
 
 void resalehub_raft_tick(resalehub_raft_group* group);
+/// Lets a tick pass for the heartbeats of a leader, but for no election timeout.
+void resalehub_raft_tick_heartbeats(resalehub_raft_group* group);
 void resalehub_raft_campaign(resalehub_raft_group* group);
 void resalehub_raft_announce_commit(resalehub_raft_group* group);
 /// Handles a message from another member. Invalid messages and messages for others are dropped.
@@ -63,6 +65,8 @@ void resalehub_raft_set_silent_ticks(resalehub_raft_group* group, uint64_t ticks
 /// proposed.
 uint8_t resalehub_raft_change_members(resalehub_raft_group* group, const uint8_t* members,
                                       size_t size);
+/// Makes a leader a follower without a successor.
+void resalehub_raft_step_down(resalehub_raft_group* group);
 void resalehub_raft_transfer_leadership(resalehub_raft_group* group, uint64_t to);
 uint8_t resalehub_raft_is_transferring_leadership(resalehub_raft_group* group);
 /// Reports whether a snapshot has reached a member that needed one. `arrived`: 1 or 0.

@@ -337,6 +337,10 @@ void rocks_log_store::append(std::span<const log_append> appends) {
     // contains.
     if (append.reset) write(options);
     if (add_reset_to_batch(append, extent)) options.sync = true;
+    if (append.is_probe) {
+      (void)batch_.Delete("probe");  // no such key exists, but an empty batch is not written
+      options.sync = true;
+    }
     add_compaction_to_batch(append, extent);
     add_entries_to_batch(append, extent);
     if (add_hard_state_to_batch(append, extent) || !append.entries.empty()) options.sync = true;

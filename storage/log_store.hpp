@@ -56,6 +56,7 @@ struct log_append {
   std::optional<hard_state> hard;
   std::optional<log_entry> compact_until;  ///< delete entries up to this one (its data is not used)
   std::optional<log_reset> reset;
+  bool is_probe = false;  ///< sync the disk although nothing changes, to measure it
 };
 
 /// The log of one group, as a node reads it from disk when it starts.

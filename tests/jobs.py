@@ -33,6 +33,7 @@ SEEDS_PER_JOB = 10
 SPECIAL_SIMULATIONS = [
     ("splits", 12, "--splits"),  # the full check has 1,000 seeds
     ("resizing", 12, "--resizing"),  # the full check has 5,000 seeds
+    ("lasting faults", 20, "--lasting"),  # the full check has 2,000 seeds
     ("watchers", 10, "--splits --workloads watchers"),  # the full check has 5,000 seeds
     ("wrong clocks", 30, "--workloads deadlines"),  # the full check has 1,000 seeds
     ("field filters", 12, "--workloads fields"),

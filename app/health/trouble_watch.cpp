@@ -27,6 +27,7 @@ constexpr milliseconds failed_label_age_max = std::chrono::days{1};
 constexpr milliseconds waiting_command_age_max = std::chrono::minutes{15};
 /// A service that is down has a probe of its own, which fails much earlier.
 constexpr milliseconds waiting_call_age_max = std::chrono::days{1};
+constexpr milliseconds sickness_interval_max{5000};
 constexpr std::uint32_t probed_shipments_max = 10;
 constexpr const char* missing_credentials_cause =
     "The server lacks the credentials. Enter them again, or the key of the recovery sheet.";
@@ -63,6 +64,30 @@ result<std::vector<listed_row>> scan_for_probe(node& running, scan wanted) {
   return wait_for_probe(*rows);
 }
 
+/// A full disk has a probe of its own.
+std::string describe_sick_nodes(const cluster_health& health) {
+  std::string text;
+  for (const auto& [node, vitals] : health.nodes)
+    if (is_sickness(vitals.cause) && vitals.cause != ailment::little_space)
+      text.append(text.empty() ? "" : "; ").append(vitals.sentence);
+  return text;
+}
+
+/// The failure lists the nodes that do not answer, and then the sentences of the sick ones.
+troubles::probe_result probe_nodes(const cluster_health& health) {
+  std::string text;
+  for (const auto& [node, name] : health.names)
+    if (health.has_lost(node) && !health.nodes.contains(node))
+      text.append(text.empty() ? "" : ", ").append(name);
+  if (const auto sick = describe_sick_nodes(health); !sick.empty())
+    text.append(text.empty() ? "" : "; ").append(sick);
+  return {.probe = probe_kind::nodes, .failure = text.empty() ? std::nullopt : std::optional{text}};
+}
+
+milliseconds sickness_interval(const current_options& current) {
+  return std::min(*current.get().trouble_interval_ms, sickness_interval_max);
+}
+
 }  // namespace
 
 trouble_watch::trouble_watch(node& running, const current_options& current, mail_evidence& mails,
@@ -72,7 +97,9 @@ trouble_watch::trouble_watch(node& running, const current_options& current, mail
       mails_(mails),
       read_backups_(std::move(read_backups)),
       test_mail_at_(running.clock().now()),
-      ticker_("trouble watch", *current.get().trouble_interval_ms, [this] { run_probes(); }) {}
+      ticker_("trouble watch", *current.get().trouble_interval_ms, [this] { run_probes(); }),
+      sickness_ticker_("sickness watch", sickness_interval(current),
+                       [this] { report_sick_nodes(); }) {}
 
 void trouble_watch::run_probes() {
   if (serves_copy) return;
@@ -138,14 +165,22 @@ void trouble_watch::probe_deliveries() {
 }
 
 void trouble_watch::probe_other_nodes() {
-  const auto view = node_.admin().local_view();
-  std::string missing;
-  report_.nodes = {*current_.get().node_name};
-  for (const auto& [name, is_connected] : view->connected) {
-    report_.nodes.push_back(name);
-    if (!is_connected) missing.append(missing.empty() ? "" : ", ").append(name);
-  }
-  note(probe_kind::nodes, !missing.empty(), missing);
+  const auto health = node_.admin().health();
+  for (const auto& [node, name] : health->names) report_.nodes.push_back(name);
+  report_.results.push_back(probe_nodes(*health));
+}
+
+/// A restart is over within the usual interval, and nobody needs to hear of it. A sickness is not.
+void trouble_watch::report_sick_nodes() {
+  if (serves_copy || !node_.leads(0)) return;
+  const auto health = node_.admin().health();
+  const bool is_sick = !describe_sick_nodes(*health).empty();
+  if (!std::exchange(has_reported_sickness_, is_sick) && !is_sick) return;
+  const troubles::report_probes report{
+      .results = {probe_nodes(*health)},
+      .interval_ms = is_sick ? sickness_interval(current_) : *current_.get().trouble_interval_ms};
+  (void)call_for_probe(node_, troubles::derive_id(node_.entities().parts()), report,
+                       runtime_caller);
 }
 
 void trouble_watch::probe_mail() {

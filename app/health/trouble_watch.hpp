@@ -1,7 +1,7 @@
 #pragma once
 /// Probes what can fail in a market, on a thread of its own, and reports the results to the entity
 /// `troubles`. Every node reports its disk, mails and deliveries; the leader of partition 0 probes
-/// the rest. No probe sends a mail or changes anything at a provider. The main thread creates the
+/// the rest, and looks for sick nodes more often. No probe sends a mail or changes anything at a provider. The main thread creates the
 /// watch, and destroys it before the node stops; that waits for one running probe.
 
 #include <atomic>
@@ -29,6 +29,7 @@ class trouble_watch {
   void probe_own_node();
   void probe_deliveries();
   void probe_other_nodes();
+  void report_sick_nodes();
   void probe_mail();
   void probe_payments();
   void probe_carrier();
@@ -51,7 +52,9 @@ class trouble_watch {
   connections::state connections_;
   instant test_mail_at_;  ///< of the latest test mail that was reported; at first, the start
   std::atomic<bool> is_stopped_{false};
+  bool has_reported_sickness_ = false;  ///< only `sickness_ticker_` uses it
   ticker ticker_;
+  ticker sickness_ticker_;
 };
 
 }  // namespace resalehub

@@ -69,8 +69,9 @@ RESALEHUB_DESCRIBE(stored_membership, members, index)
 struct log_progress {
   node_number node = 0;
   std::uint64_t index = 0;  ///< of the last entry that the leader knows the node to have
+  std::optional<std::uint64_t> snapshot_bytes = {};  ///< that have arrived, while one is being sent
 };
-RESALEHUB_DESCRIBE(log_progress, node, index)
+RESALEHUB_DESCRIBE(log_progress, node, index, snapshot_bytes)
 
 /// A leader's response to a request with `request_mode::progress`.
 struct group_progress {

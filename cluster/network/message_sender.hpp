@@ -19,6 +19,7 @@ class message_sender {
     count(&counters_, sent ? &runtime_metrics::messages_sent : &runtime_metrics::messages_refused);
     return sent;
   }
+  runtime_metrics& counters() const { return counters_; }
 
  private:
   links& links_;

@@ -34,7 +34,7 @@ RESALEHUB_DESCRIBE(remote_scan, ticket, index, from, to, descending, limit, line
                    accepts_followers, needs_proof)
 RESALEHUB_DESCRIBE(remote_rows, ticket, rows, refused, redirect, age)
 RESALEHUB_DESCRIBE(leadership_announcement, partitions, load, recent, map_version, clock, served_at,
-                   searchable)
+                   searchable, stamps, vitals)
 RESALEHUB_DESCRIBE(channel_interest, number, is_complete, added, removed)
 RESALEHUB_DESCRIBE(remote_pushes, pushes, missed, interest, acknowledged)
 RESALEHUB_DESCRIBE(snapshot_part, session, number, from, to, chunk, probed_chunks)
@@ -42,8 +42,9 @@ RESALEHUB_DESCRIBE(snapshot_acknowledgement, partition, session, number, from, t
                    has_gap)
 RESALEHUB_DESCRIBE(group_report, partition, members, leader, index, active, caught_up, load, bytes)
 RESALEHUB_DESCRIBE(format_report, program, directory, delay_passed)
-RESALEHUB_DESCRIBE(node_report, leads, holds, stopping, disk_low, indexing, format, clock_wrong,
-                   workers)
+RESALEHUB_DESCRIBE(node_report, leads, holds, stopping, format, workers, cause, disk_low, indexing,
+                   clock_wrong)
+RESALEHUB_DESCRIBE(node_fault, duration_ms, peer, sync_delay_ms, is_for_all)
 RESALEHUB_DESCRIBE(cluster_replaced, evidence)
 RESALEHUB_DESCRIBE(replica_command, partition, index, kind, voters, learners, added, to)
 

@@ -22,6 +22,7 @@
 #include "actors/runtime/request.hpp"
 #include "cluster/network/links.hpp"
 #include "cluster/network/membership.hpp"
+#include "cluster/network/node_vitals.hpp"
 #include "cluster/network/restore_record.hpp"
 #include "storage/state_store.hpp"
 
@@ -173,7 +174,7 @@ struct node_load {
 };
 RESALEHUB_DESCRIBE(node_load, node, at, decisions, members_behind, requests)
 
-/// Tells a peer which partitions the sender leads, how busy it is, and its time.
+/// Tells a peer which partitions the sender leads, how busy and how well it is, and its time.
 struct leadership_announcement {
   static constexpr int interval_ticks = 10;
 
@@ -186,6 +187,9 @@ struct leadership_announcement {
   std::optional<instant> served_at = {};  ///< see cluster/node/health/outage_watch.hpp
   /// The partitions that the sender can search, as their leader or follower.
   std::optional<std::vector<keys::partition_number>> searchable = {};
+  std::optional<trip_stamps> stamps = {};
+  /// Of the sender, and of the nodes that it reaches but the receiver does not.
+  std::vector<node_vitals> vitals = {};
 };
 
 /// A change of the buckets of channels to which the sender listens (cluster/node/push_routes.hpp).
@@ -253,12 +257,21 @@ struct node_report {
   std::vector<group_report> leads;
   std::vector<keys::partition_number> holds;  ///< all partitions with a replica on this node
   bool stopping = false;  ///< the node is stopping: others should take over its leaderships
-  /// The disk is nearly full, damaged or hanging: the node should lead nothing and get no replicas.
-  bool disk_low = false;
-  bool indexing = false;  ///< the node is building its search index: it should lead nothing yet
   format_report format = {};
-  bool clock_wrong = false;   ///< its clock differs from the others: it should lead nothing
   std::uint32_t workers = 1;  ///< the threads that run its actors
+  std::optional<ailment> cause = {};
+  /// Version 0.4.0 has these in place of `cause`. Its controller treats all three alike.
+  bool disk_low = false;
+  bool indexing = false;
+  bool clock_wrong = false;
+};
+
+/// Slows down the disk of the receiver, or cuts one of its links (injected_faults.hpp).
+struct node_fault {
+  milliseconds duration_ms = {};                   ///< 0 ends the previous fault
+  node_number peer = 0;                            ///< the other end of the link; 0: the disk
+  std::optional<milliseconds> sync_delay_ms = {};  ///< without it, the disk hangs
+  bool is_for_all = false;  ///< the receiver passes it on, so it gets around a cut link
 };
 
 enum class replica_command_kind : std::uint8_t { change, lead };
@@ -304,10 +317,13 @@ struct roster {
   std::optional<restore_record> restore = {};
   std::optional<bool> automatic_partitions = {};  ///< overrules that of the `market_record`
   std::vector<outage> outages = {};
+  std::vector<node_number> in_maintenance = {};
+  static constexpr std::string_view packed_only_if_set[] = {"in_maintenance"};
 };
 
 RESALEHUB_DESCRIBE(known_node, node, name, region, address, http, admin, standing)
-RESALEHUB_DESCRIBE(roster, version, nodes, format, map, restore, automatic_partitions, outages)
+RESALEHUB_DESCRIBE(roster, version, nodes, format, map, restore, automatic_partitions, outages,
+                   in_maintenance)
 
 /// Returns the nodes that `self` connects to: all but itself and removed ones.
 std::vector<peer> peers_of(const roster& known, node_number self);
@@ -318,7 +334,7 @@ using node_message =
     std::variant<raft_message_batch, membership_query, membership_ended, remote_request,
                  remote_responses, remote_scan, remote_rows, leadership_announcement, remote_pushes,
                  snapshot_part, snapshot_acknowledgement, node_report, replica_command, roster,
-                 idle_announcement, cluster_replaced, replica_checksum, remote_requests>;
+                 idle_announcement, cluster_replaced, replica_checksum, remote_requests, node_fault>;
 
 std::string encoded(const node_message& message);
 /// Returns nothing if the bytes are invalid or the message is of an unknown type.

@@ -9,8 +9,14 @@
 
 #include "cluster/network/node_messages.hpp"
 #include "cluster/node/cluster_view.hpp"
+#include "cluster/node/health/diagnosis.hpp"
 
 namespace resalehub {
+
+struct own_replica {
+  stored_membership stored;  ///< has no members if the node lacks a replica
+  std::uint64_t applied = 0;
+};
 
 /// The cluster as one node sees it now.
 struct cluster_status {
@@ -20,6 +26,8 @@ struct cluster_status {
   std::vector<std::string> homes = {};  ///< the home of each partition; may be empty
   format_reports formats = {};          ///< of this node and connected ones, while the gate is shut
   std::vector<node_load> loads = {};    ///< of this node and connected ones
+  roster known = {};
+  std::vector<own_replica> replicas = {};  ///< for each partition
 };
 
 class cluster_admin {
@@ -31,6 +39,9 @@ class cluster_admin {
   virtual void request_cluster_status(cluster_status_callback callback) = 0;
 
   virtual std::shared_ptr<const local_cluster_view> local_view() const = 0;
+  virtual std::shared_ptr<const cluster_health> health() const = 0;
+  /// The fault is lost if the node is not connected.
+  virtual void inject_fault(node_number into, node_fault fault) = 0;
   /// Sends a command to the node that leads the command's partition. It may be ignored, see
   /// replica_command.
   virtual void send_replica_command(node_number leader, replica_command command) = 0;

@@ -70,6 +70,16 @@ placement::group_view group_view_of(const group_report& report) {
   return group;
 }
 
+bool is_data_node(const controller::node_summary& node) {
+  return node.standing != node_standing::removed &&
+         node.profile.role != controller::node_role::gateway;
+}
+
+ailment ailment_in(const node_report& report) {
+  const bool is_unusable = report.disk_low || report.indexing || report.clock_wrong;
+  return report.cause.value_or(is_unusable ? ailment::little_space : ailment::none);
+}
+
 /// Emptied partitions have no work, so they are balanced by themselves. Otherwise a node could get
 /// them in place of its share of the others.
 std::vector<placement::action> plan_placement(placement::cluster_view cluster,
@@ -125,8 +135,10 @@ caf::behavior controller_actor::make_behavior() {
   return {[this](const leader_hint& partition_zero) {
             const bool ran = is_active_controller();
             partition_zero_leader_ = partition_zero.node;
+            if (!is_active_controller()) node_.counters.replicas_missing = 0;
             if (ran || !is_active_controller()) return;
             runs_since_us_ = now_us();
+            leaders_known_at_tick_ = ticks_ + first_reports_rounds * report_ticks;
             reports_.clear();
             published_nodes_.clear();
             measured_.reset();
@@ -159,7 +171,6 @@ caf::behavior controller_actor::make_behavior() {
 
 void controller_actor::tick() {
   sizes_.tick();
-  node_.writes.update(node_.partitions.size());
   if (++ticks_ % report_ticks != 0) return;
   send_node_report();
   if (!node_.registered.load(std::memory_order_relaxed)) announce_this_node();
@@ -176,10 +187,8 @@ void controller_actor::read_record() {
 void controller_actor::send_node_report() {
   update_metrics();
   own_report_.stopping = stopping_;
-  own_report_.indexing = !node_.is_index_built();
-  own_report_.disk_low = !has_disk_space(node_.host, disk_space_level::enough) ||
-                         node_.counters.damaged != 0 || node_.writes.is_hanging();
-  own_report_.clock_wrong = !node_.clock.describe_fault().empty();
+  own_report_.cause = node_.own_ailment;
+  own_report_.disk_low = own_report_.cause != ailment::none;
   own_report_.format = node_.own_format_report();
   own_report_.workers = node_.options.workers;
   for (auto& group : own_report_.leads) group.bytes = sizes_.bytes_of(group.partition);
@@ -286,8 +295,11 @@ void controller_actor::run_placement_round(const controller::view& record) {
   const auto now = node_.ports.clock->steady_now();
   leader_load_.advance(now, node_.options.tick * report_ticks * leader_load_rounds);
   const auto cluster = cluster_view_of(record);
-  const auto actions = plan_placement(cluster, record.map);
+  node_.counters.replicas_missing = placement::count_missing_voters(
+      cluster, static_cast<std::size_t>(std::ranges::count_if(record.nodes, is_data_node)));
+  auto actions = plan_placement(cluster, record.map);
   if (!actions.empty()) leader_load_.restart(now);
+  pace_leadership_moves(actions);
   for (const auto& action : actions)
     if (const auto found = reports.find(action.partition); found != reports.end())
       send_replica_command(action, *found->second);
@@ -303,6 +315,7 @@ void controller_actor::publish_roster(const controller::view& record) {
   current.format = record.format;
   current.restore = record.restore;
   current.outages = record.outages;
+  if (record.in_maintenance) current.in_maintenance = *record.in_maintenance;
   current.automatic_partitions = record.resizing.automatic;
   for (const auto& node : record.nodes)
     current.nodes.push_back({.node = node.number,
@@ -315,9 +328,11 @@ void controller_actor::publish_roster(const controller::view& record) {
   const auto known = node_.local_view();
   if (current.nodes == published_nodes_ && current.format == node_.cluster_format &&
       current.restore == known->restore && current.outages == operations_of(node_.host)->outages &&
+      current.in_maintenance == published_maintenance_ &&
       has_automatic_resizing(record) == known->market.automatic_partitions)
     return;
   published_nodes_ = current.nodes;
+  published_maintenance_ = current.in_maintenance;
   caf::anon_send(node_.peer_router, std::move(current));
 }
 
@@ -391,16 +406,16 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
     const auto silent_ms = (now_us() - (reported ? found->second.at_us : runs_since_us_)) / 1000;
     // A gateway node is permanently drained: it gets no replicas and gives up those that it has.
     const bool is_gateway = node.profile.role == controller::node_role::gateway;
+    const bool is_in_maintenance =
+        record.in_maintenance && std::ranges::count(*record.in_maintenance, node.number) > 0;
     view.nodes.push_back({.number = node.number,
                           .region = node.region,
                           .standing = is_gateway ? node_standing::draining : node.standing,
                           .reachable = reported &&
                                        silent_ms <= node_.options.unreachable_after.count() &&
                                        !found->second.report.stopping,
-                          .dead = silent_ms > node_.options.replace_after.count(),
-                          .disk_low = reported && found->second.report.disk_low,
-                          .indexing = reported && found->second.report.indexing,
-                          .clock_wrong = reported && found->second.report.clock_wrong,
+                          .dead = silent_ms > node_.options.replace_after.count() && !is_in_maintenance,
+                          .cause = reported ? ailment_in(found->second.report) : ailment::none,
                           .labels = node.profile.labels});
   }
   const auto reports = newest_report_by_partition();
@@ -423,6 +438,18 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
     group.is_copying = move && move->source == group.partition && record.map.is_copying();
   }
   return view;
+}
+
+/// Reports are up to two rounds old. Moves that were planned on a mixture of old and new ones would
+/// undo each other without end. A full batch is far from the balance, so the next one need not wait.
+void controller_actor::pace_leadership_moves(std::vector<placement::action>& actions) {
+  const auto is_move = [](const placement::action& one) {
+    return std::holds_alternative<placement::lead>(one.what);
+  };
+  if (ticks_ < leaders_known_at_tick_) std::erase_if(actions, is_move);
+  else if (actions.size() < node_.options.placement.actions_max &&
+           std::ranges::any_of(actions, is_move))
+    leaders_known_at_tick_ = ticks_ + first_reports_rounds * report_ticks;
 }
 
 /// Sends an action to the partition's leader, where partition_actor::execute_replica_command
@@ -495,9 +522,7 @@ placement::resizing_view controller_actor::resizing_view_of(
                                 .preferences = cluster.options.preferences};
   for (std::size_t i = 0; i < record.nodes.size(); ++i) {
     const auto& node = record.nodes[i];
-    if (node.standing == node_standing::removed ||
-        node.profile.role == controller::node_role::gateway)
-      continue;
+    if (!is_data_node(node)) continue;
     placement::data_node one{.is_draining = node.standing == node_standing::draining,
                              .is_usable = cluster.nodes[i].usable()};
     if (const auto found = reports_.find(node.number); found != reports_.end()) {

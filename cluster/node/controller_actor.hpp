@@ -60,6 +60,7 @@ class controller_actor : public caf::event_based_actor {
   bool record_members(const controller::view& record);
   placement::cluster_view cluster_view_of(const controller::view& record) const;
   std::map<keys::partition_number, const group_report*> newest_report_by_partition() const;
+  void pace_leadership_moves(std::vector<placement::action>& actions);
   void send_replica_command(const placement::action& action, const group_report& group);
   bool has_automatic_resizing(const controller::view& record) const;
   void resize_partitions(const controller::view& record, const placement::cluster_view& cluster,
@@ -81,7 +82,9 @@ class controller_actor : public caf::event_based_actor {
   std::set<std::uint64_t> pending_;  ///< tickets of requests to the controller entity
   std::map<node_number, received_report> reports_;
   std::int64_t runs_since_us_ = 0;  ///< time at which this node began to run the cluster
+  int leaders_known_at_tick_ = 0;   ///< until then, the reports may lack a change of leaders
   std::vector<known_node> published_nodes_;
+  std::vector<node_number> published_maintenance_;
   placement::load_meter leader_load_;  ///< since the last step of placement
   placement::load_meter load_;         ///< for splits and merges
   /// The version of the map and the number of workers that `load_` describes.

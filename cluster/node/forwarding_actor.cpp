@@ -82,6 +82,7 @@ void forwarding_actor::on_exit() {
 
 void forwarding_actor::finish_turn() {
   forwarder_.flush();
+  forwarder_.set_leader_wait(node_.leader_wait());
   requests_in_turn_ = 0;
   forwarder_.deliver_responses();
   node_.forwarders[number_].needs_ticks.store(forwarder_.pending_count() > 0,

@@ -5,6 +5,7 @@
 #include <caf/event_based_actor.hpp>
 #include <caf/send.hpp>
 #include <list>
+#include <thread>
 #include <utility>
 
 #include "actors/runtime/actor_scheduler.hpp"
@@ -30,6 +31,7 @@ namespace {
 
 constexpr milliseconds membership_check_interval{1000};
 constexpr milliseconds handover_poll_interval{10};
+constexpr milliseconds fault_poll_interval{5};
 constexpr milliseconds disk_check_interval{250};
 constexpr milliseconds purge_poll_interval{250};
 /// A damaged node waits this long for the cluster to take it as a new one.
@@ -259,7 +261,8 @@ result<done> real_node::open() {
   actors_->start();
   tickers_.emplace_back("ticker", options_.actors.tick, [this] {
     const auto& writes = actors_->shared_context().writes;
-    if (writes.has_failed()) handle_storage_failure(writes.describe());
+    if (writes.has_failed())
+      handle_storage_failure(describe_write_wait(options_.name, writes.wait()));
     actors_->tick_unless_busy();
   });
   // Load the peer list before accepting connections; an early peer would be rejected and back off.
@@ -450,7 +453,12 @@ node_actors_ports real_node::actor_ports() {
   ports.index_rules = ports_.index_rules;
   ports.external_ports = ports_.external_ports;
   ports.make_writer = [this](log_store& store, durable_callback durable) {
-    auto writer = make_log_writer(store, std::move(durable));
+    auto writer = make_log_writer(store, [this, &faults = actors_->shared_context().faults,
+                                          durable = std::move(durable)](auto appends) {
+      for (const auto at = ports_.clock->steady_now(); faults.delays_sync(at) && !stopped_;)
+        std::this_thread::sleep_for(fault_poll_interval);
+      durable(std::move(appends));
+    });
     writer_ = writer.get();
     return writer;
   };
@@ -588,7 +596,7 @@ void real_node::stop() {
   if (actors_) {
     // An orderly stop would wait for the disk without a limit.
     if (const auto& writes = actors_->shared_context().writes; writes.is_hanging())
-      handle_storage_failure(writes.describe());
+      handle_storage_failure(describe_write_wait(options_.name, writes.wait()));
     tickers_.clear();
     caf::anon_send_exit(directory_writer_, caf::exit_reason::user_shutdown);
     actors_->stop();

@@ -120,10 +120,16 @@ void node_actors::start() {
 }
 
 void node_actors::tick_unless_busy() {
-  if (!context_.is_tick_queued.exchange(true)) tick();
+  ++context_.timers_fired;
+  if (!context_.is_tick_queued.exchange(true)) send_ticks();
 }
 
 void node_actors::tick() {
+  ++context_.timers_fired;
+  send_ticks();
+}
+
+void node_actors::send_ticks() {
   const deferred_wakeup together;
   caf::anon_send(context_.peer_router, peer_router_tick{});
   caf::anon_send(context_.controller, controller_tick{});
@@ -131,6 +137,7 @@ void node_actors::tick() {
 }
 
 void node_actors::hand_over_leadership(std::shared_ptr<handover_progress> progress) {
+  context_.is_stopping = true;
   caf::anon_send(context_.controller, node_stopping{});
   for (const auto& partition : context_.partitions)
     caf::anon_send(partition, handover_request{progress});
@@ -149,7 +156,7 @@ void node_actors::end_actors(stop_mode mode) {
 void node_actors::stop() {
   end_actors(stop_mode::graceful);
   context_.ports.system->await_all_actors_done();
-  context_.writer.reset();
+  context_.writes.stop();
   context_.state_applier.reset();
   // The readers end last, because the applier gives them work.
   context_.reader.reset();
@@ -160,6 +167,7 @@ bool node_actors::ready() const {
   const auto& node = context_;
   if (node.partitions_with_leader.load(std::memory_order_relaxed) < node.map.count()) return false;
   if (!node.active.load(std::memory_order_relaxed) || node.writes.is_hanging()) return false;
+  if (node.turns_clients_away || node.own_ailment == ailment::hanging_disk) return false;
   if (!node.clock.describe_fault().empty() || node.counters.stalled_leaders > 0) return false;
   if (node.outages.is_in_outage() && node.can_serve()) return false;
   const auto space = node.disk_space.load(std::memory_order_relaxed);
@@ -168,17 +176,35 @@ bool node_actors::ready() const {
 }
 
 std::string node_actors::describe_outage() const {
-  if (auto fault = context_.clock.describe_fault(); !fault.empty()) return fault;
-  if (context_.writes.is_hanging()) return context_.writes.describe() + ". Check its disk.";
+  const auto known = health();
+  const auto& own = known->own();
+  const auto sentence = own.sentence + (own.sentence.ends_with('.') ? "" : ".");
+  if (own.cause == ailment::hanging_disk) return sentence + " Check its disk.";
+  if (own.cause == ailment::wrong_clock || context_.turns_clients_away) return sentence;
+  auto outage = describe_missing_leaders();
   if (context_.counters.stalled_leaders > 0)
-    return "This node leads partitions whose changes no majority stores. `resalehub ctl replicas` "
-           "shows which nodes are behind: check their disks and logs.";
+    outage =
+        "This node leads partitions whose changes no majority stores. `resalehub ctl replicas` "
+        "shows which nodes are behind: check their disks and logs.";
+  if (own.cause == ailment::none || own.cause == ailment::indexing) return outage;
+  return outage.empty() ? sentence : sentence + " " + outage;
+}
+
+std::string node_actors::describe_missing_leaders() const {
   if (context_.partitions_with_leader >= context_.map.count()) return {};
+  const auto known = health();
   std::string missing;
-  const auto view = local_view();
-  for (const auto& [name, is_connected] : view->connected)
-    if (!is_connected) missing += (missing.empty() ? "" : ", ") + name;
-  if (missing.empty()) return {};
+  bool is_any_running = false;
+  for (const auto& link : known->own().links) {
+    if (link.is_up) continue;
+    missing += (missing.empty() ? "" : ", ") + known->names.at(link.peer);
+    is_any_running = is_any_running || known->nodes.contains(link.peer);
+  }
+  if (missing.empty()) return "Some partitions have no leader yet.";
+  if (is_any_running)
+    return "This node cannot reach the leaders of some partitions, although other nodes can. "
+           "Check the network between it and " +
+           missing + ".";
   return "Some partitions have no leader, and this node cannot reach " + missing +
          ". Start those nodes, or list their new addresses in the option join. If a majority is "
          "lost for good, stop this node and run `resalehub cluster recover`.";
@@ -239,11 +265,15 @@ void node_actors::send_replica_command(node_number leader, replica_command comma
                  message_to_node{.to = leader, .message = std::move(command)});
 }
 
+void node_actors::inject_fault(node_number into, node_fault fault) {
+  caf::anon_send(context_.peer_router, message_to_node{.to = into, .message = fault});
+}
+
 // -- other nodes ----------------------------------------------------------------------------------
 
-void node_actors::on_connected(node_number from, std::uint64_t) {
+void node_actors::on_connected(node_number from, std::uint64_t incarnation) {
   intake_.add_peer(from);
-  caf::anon_send(context_.peer_router, peer_connected{from});
+  caf::anon_send(context_.peer_router, peer_connected{from, incarnation});
 }
 
 void node_actors::on_disconnected(node_number from) {

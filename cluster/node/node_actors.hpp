@@ -51,6 +51,8 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   std::shared_ptr<const local_cluster_view> local_view() const override {
     return context_.local_view();
   }
+  std::shared_ptr<const cluster_health> health() const override { return context_.health(); }
+  void inject_fault(node_number into, node_fault fault) override;
   void send_replica_command(node_number leader, replica_command command) override;
   void open_format_gate() override { context_.ports.mark_directory(); }
   void request_purge() override { ++context_.purges_requested; }
@@ -69,9 +71,10 @@ class node_actors : public entity_router, public cluster_admin, public link_list
 
   /// Returns true if this node should get requests: every partition has a leader that can be
   /// reached from here, no operator wants the node to leave, its clock is right and its disk has
-  /// space. A node that is short of space stays ready while it still leads partitions.
+  /// space. A node that is short of space stays ready while it still leads partitions, and a slow
+  /// one while no majority is well.
   bool ready() const;
-  /// Returns a sentence for the operator if a clock or missing nodes keep this node from serving.
+  /// Returns a sentence for the operator that says what keeps this node from serving.
   std::string describe_outage() const;
   void set_disk_space_level(disk_space_level now);
   void stop_replaced_cluster(std::string evidence);  ///< see `cluster_replaced`
@@ -86,6 +89,8 @@ class node_actors : public entity_router, public cluster_admin, public link_list
     std::uint64_t longest = 0;
   };
   queue_lengths partition_queue_lengths() const;
+  void send_ticks();
+  std::string describe_missing_leaders() const;
 
   node_context context_;
   peer_intake intake_{context_};
@@ -106,6 +111,15 @@ class node_actors : public entity_router, public cluster_admin, public link_list
       "1 if this node is connected to that node, else 0.", "peer", [this] {
         const auto view = local_view();
         return computed_gauges::values_by_label{view->connected.begin(), view->connected.end()};
+      }};
+  computed_gauges ailments_{
+      context_.counters.all, "resalehub_node_unwell",
+      "1 for the reason why this node should lead nothing, and 0 for the others.", "cause", [this] {
+        computed_gauges::values_by_label values;
+        for (const auto cause : enum_values<ailment>)
+          if (cause != ailment::none)
+            values[std::string{name_of(cause)}] = cause == context_.own_ailment;
+        return values;
       }};
   computed_gauge money_paused_{
       context_.counters.all, "resalehub_money_paused",

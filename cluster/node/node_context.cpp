@@ -79,6 +79,9 @@ node_context::node_context(const node_actors_options& given_options,
   host.operations = &operations_;
   publish_operations(ports.known);
   publish_view(ports.known, {});
+  publish_health({.self = options.self,
+                  .names = {{options.self, options.join_request.name}},
+                  .nodes = {{options.self, {.node = options.self, .is_suspect = true}}}});
   watch_for_outage(ports.known);
   host.external_ports.emplace(index_rows_port_name, &index_rows);
   host.external_ports.emplace(events_port, &account_events);
@@ -102,7 +105,10 @@ void node_context::start_storage_workers() {
                                            .map = map,
                                            .settings = host.settings},
                                           limits.pending_requests_max);
-  writer = ports.make_writer(*ports.log, [this](std::vector<durable_append_notice> appends) {
+  const auto make_writer = [this](durable_callback on_durable) {
+    return ports.make_writer(*ports.log, std::move(on_durable));
+  };
+  writes.start(make_writer, [this](std::vector<durable_append_notice> appends) {
     const deferred_wakeup together;
     for (const auto& append : appends)
       if (append.ready != 0) caf::anon_send(partitions[append.group], append);
@@ -165,6 +171,20 @@ void node_context::publish_operations(const roster& known) {
   record->outages = known.outages;
   if (options.has_backups || backups) record->backups = backups.value_or(kept_backups{});
   std::atomic_store(&operations_, operating_pointer{record});
+}
+
+void node_context::publish_health(const cluster_health& now) {
+  std::atomic_store(&health_, std::make_shared<const cluster_health>(now));
+  turns_clients_away = should_turn_clients_away(now);
+  if (own_ailment.exchange(now.own().cause) == now.own().cause) return;
+  // A sleeping leader has to notice that it must hand over.
+  for (const auto& partition : partitions) caf::anon_send(partition, partition_flush{});
+}
+
+milliseconds node_context::leader_wait() const {
+  const auto shortest = options.raft.election_ticks;
+  if (!options.adapts_leader_wait) return options.leader_wait;
+  return options.leader_wait * std::max(pace.load().usual_ticks, shortest) / shortest;
 }
 
 bool node_context::can_serve() const {

@@ -27,6 +27,8 @@
 #include "cluster/node/cluster_view.hpp"
 #include "cluster/node/fatal_errors.hpp"
 #include "cluster/node/health/check_budget.hpp"
+#include "cluster/node/health/diagnosis.hpp"
+#include "cluster/node/health/injected_faults.hpp"
 #include "cluster/node/health/outage_watch.hpp"
 #include "cluster/node/health/write_watch.hpp"
 #include "cluster/node/node_options.hpp"
@@ -153,6 +155,10 @@ struct node_context {
   std::shared_ptr<const local_cluster_view> local_view() const { return std::atomic_load(&view_); }
   void publish_view(const roster& known, const std::set<node_number>& connected);
   void publish_operations(const roster& known);
+  std::shared_ptr<const cluster_health> health() const { return std::atomic_load(&health_); }
+  /// Also wakes the partitions if the state of this node has changed.
+  void publish_health(const cluster_health& now);
+  milliseconds leader_wait() const;  ///< how long a request waits for its partition's leader
   /// Returns true if every partition has a leader, and the market is no copy.
   bool can_serve() const;
   /// The peer router calls this on every tick.
@@ -173,7 +179,16 @@ struct node_context {
   const std::size_t partitions_max = options.partitions + added_partitions_max;
   const message_sender sender;
   std::atomic<disk_space_level> disk_space{disk_space_level::enough};
-  write_watch writes{options.join_request.name, partitions_max};
+  std::atomic<ailment> own_ailment{ailment::none};  ///< the same as in `health`
+  std::atomic<bool> turns_clients_away{false};
+  std::atomic<bool> is_stopping{false};
+  std::atomic<election_pace> pace{};
+  std::atomic<std::uint64_t> timers_fired{0};  ///< the ticks so far, with the skipped ones
+  labelled_durations peer_trips{counters.all,
+                                "resalehub_peer_round_trip_seconds",
+                                "Time of a message to that node and back.",
+                                {"peer"}};
+  injected_faults faults{clock};
   account_events_port account_events;
   std::unique_ptr<external_port> search_port;
   index_rows_port index_rows;
@@ -213,7 +228,7 @@ struct node_context {
   caf::actor controller;
   std::unique_ptr<local_index> search_index;
   std::unique_ptr<state_reader> search_worker;
-  std::unique_ptr<log_writer> writer;
+  write_watch writes{clock, counters.all};  ///< the log writer
   std::unique_ptr<resalehub::applier> state_applier;
   std::unique_ptr<state_reader> reader;
 
@@ -223,6 +238,7 @@ struct node_context {
                        std::vector<commit_token> min_commits);
 
   std::shared_ptr<const local_cluster_view> view_;
+  std::shared_ptr<const cluster_health> health_;
   operating_pointer operations_;
 };
 

@@ -46,6 +46,8 @@ node_actors_options actors_options_of(const options& set) {
       .raft = {.election_ticks = set.cluster_election_ticks,
                .heartbeat_ticks = set.cluster_heartbeat_ticks},
       .leader_wait = *set.cluster_leader_wait_ms,
+      .adapts_election_timeout = !is_set_by_operator(set.cluster_election_ticks),
+      .adapts_leader_wait = !is_set_by_operator(set.cluster_leader_wait_ms),
       .unreachable_after = *set.cluster_failure_ms,
       .replace_after = *set.cluster_replace_after_ms,
       .format_delay = *set.cluster_format_delay_ms,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <caf/send.hpp>
+#include <climits>
 #include <utility>
 
 #include "base/bug.hpp"
@@ -42,7 +43,7 @@ read_ports read_ports_of(node_context& node, keys::partition_number number) {
 }
 
 replica_ports replica_ports_of(node_context& node, keys::partition_number number) {
-  return {.writer = node.writer.get(),
+  return {.writer = &node.writes,
           .applier = node.state_applier.get(),
           .store = node.ports.state,
           .reader = read_ports_of(node, number),
@@ -98,8 +99,6 @@ caf::behavior partition_actor::make_behavior() {
                              flush();
                            },
                            [this](const durable_append_notice& append) {
-                             if (replica_.append_wait_ticks() > 0)
-                               node_.writes.set_wait(number_, {});
                              replica_.on_append_durable(append.ready);
                              flush();
                            },
@@ -293,19 +292,15 @@ void partition_actor::tick() {
   if (ticks_without_work_ < node_.options.raft.election_ticks) ++ticks_without_work_;
   replica_.set_log_tail_bytes_max(node_.options.log_tail_bytes_max / node_.map.count());
   is_proof_running_ = false;
-  replica_.tick();
+  replica_.tick(node_.pace);
   host_.tick();
   while (waves_.has_waiting_commands()) start_next_wave();  // a slow entity must not hold them up
   if (sender_) sender_->tick();
   retry_switching_requests();
   backup_.tick(node_.ports.clock->steady_now());
   comparison_.tick(accepts_requests() && !backup_.is_paused());
-  if (handover_ && ++handover_->ticks > 2 * node_.options.raft.election_ticks) cancel_handover();
-  if (const auto clock = node_.clock.state();
-      clock == clock_state::wrong || clock == clock_state::disputed)
-    if (const auto group = replica_.make_group_report()) hand_over_to_any_voter(*group);
-  node_.writes.set_wait(number_, node_.options.tick * replica_.append_wait_ticks());
-  if (node_.writes.is_hanging()) replica_.yield_to_faster_voter();
+  if (handover_ && ++handover_->ticks > handover_ticks_max()) cancel_handover();
+  hand_over_if_unwell();
   if (replica_.has_lost_leader() && ++leaderless_ticks_ % membership_query_ticks == 0)
     caf::anon_send(
         node_.peer_router,
@@ -423,7 +418,9 @@ std::optional<idle_state> partition_actor::current_idle_state() const {
   // With home regions, replicas need ticks to prove the age of their rows.
   if (node_.ages.is_enabled() || !accepts_raft_messages()) return std::nullopt;
   if (sender_ || handover_ || backup_.is_running() || comparison_.is_running()) return std::nullopt;
-  if (replica_.is_leader() && node_.clock.state() != clock_state::right) return std::nullopt;
+  if (replica_.is_leader() &&
+      (node_.clock.state() != clock_state::right || node_.own_ailment != ailment::none))
+    return std::nullopt;
   if (!switching_requests_.empty() || !switching_scans_.empty()) return std::nullopt;
   std::optional<instant> until = instant{INT64_MAX};
   if (replica_.is_leader()) until = host_.is_leading() ? host_.idle_until() : std::nullopt;
@@ -467,9 +464,11 @@ void partition_actor::on_stopped_leading(const problem& why) {
   receiver_.on_stopped_leading(why);
   sender_.reset();
   map_version_ = 0;
+  auto repeated = host_.take_repeatable_requests();
   host_.stop_leading(why);
   node_.readable[number_] = false;
   node_.leads[number_].store(false, std::memory_order_relaxed);
+  for (auto& request : repeated) return_to_forwarder(node_, std::move(request));
 }
 
 void partition_actor::on_leader_changed(const leader_hint& now) {
@@ -505,27 +504,72 @@ void partition_actor::begin_shutdown_handover(handover_progress& progress) {
   const auto known = replica_.make_group_report();
   if (!known || known->members.voters.size() < 2) return;
   progress.leading.fetch_add(1);
-  hand_over_to_any_voter(*known, progress.successor);
+  hand_over_to_any_voter(*known, INT_MAX, progress.successor);
   request_flush();
 }
 
-/// Transfers the leadership to a voter that has caught up. Different partitions choose different
-/// voters, so that not all leaderships go to the same node.
-void partition_actor::hand_over_to_any_voter(const group_report& group, node_number only) {
+/// The node does not wait for the controller, which may be this node, or out of its reach.
+void partition_actor::hand_over_if_unwell() {
+  const ailment cause = node_.own_ailment;
+  if (cause == ailment::none || !replica_.is_leader()) return;
+  if (cause == ailment::hanging_disk || node_.writes.is_hanging()) replica_.yield_to_faster_voter();
+  // A leader that reaches too few voters cannot yield, but its heartbeats prevent an election.
+  if (cause == ailment::hanging_disk && node_.writes.is_hanging() && can_others_elect())
+    return replica_.step_down();
+  // A stopping node may have been given its successor, see `begin_shutdown_handover`.
+  if (cause != ailment::stopping)
+    hand_over_to_any_voter(*replica_.make_group_report(), harm_of(cause));
+}
+
+/// Returns true if a majority of the voters runs, and can store a vote, without this node.
+bool partition_actor::can_others_elect() const {
+  const auto health = node_.health();
+  const auto& voters = replica_.members().voters;
+  const auto able = std::ranges::count_if(voters, [&](member_number voter) {
+    const auto found = health->nodes.find(node_of(voter));
+    return found != health->nodes.end() && found->second.cause < ailment::hanging_disk &&
+           found->second.sync_us < write_watch::hanging_after.count() * 1000 / 2;
+  });
+  return 2 * static_cast<std::size_t>(able) > voters.size();
+}
+
+/// Transfers the leadership to a voter that has caught up, if possible a well one behind a good
+/// link. Different partitions choose different voters, so that not all go to the same node.
+void partition_actor::hand_over_to_any_voter(const group_report& group, int harm_limit,
+                                             node_number only) {
   if (!host_.is_leading() || handover_) return;
-  std::vector<member_number> successors;
-  for (const auto member : group.caught_up)
-    if (member != replica_.member() && group.members.is_voter(member)) successors.push_back(member);
-  if (only != 0) std::erase_if(successors, [&](member_number one) { return node_of(one) != only; });
-  if (successors.empty()) return;
+  const auto health = node_.health();
+  const auto typical_us = typical_trip_us(*health);
+  const auto grade_link_to = [&](node_number peer) {
+    const auto found = health->nodes.find(peer);
+    return found == health->nodes.end() ? ailment::none
+                                        : grade_link(health->own(), found->second, typical_us);
+  };
+  std::map<std::pair<ailment, int>, std::vector<member_number>> voters_by_rank;
+  for (const auto member : group.caught_up) {
+    const auto node = node_of(member);
+    const auto harm = harm_of(health->ailment_of(node));
+    if (member != replica_.member() && group.members.is_voter(member) && harm < harm_limit &&
+        (only == 0 || node == only) && !health->has_lost(node))
+      voters_by_rank[{grade_link_to(node), harm}].push_back(member);
+  }
+  if (voters_by_rank.empty()) return;
+  auto& successors = voters_by_rank.begin()->second;
   std::sort(successors.begin(), successors.end());
   begin_leadership_transfer(successors[number_ % successors.size()]);
+}
+
+/// The running requests may need the current sync and the next one.
+int partition_actor::handover_ticks_max() const {
+  const milliseconds sync{node_.health()->own().sync_us.value_or(0) / 1000};
+  const auto syncs = 2 * std::min(sync, write_watch::hanging_after);
+  return 2 * replica_.election_ticks() + static_cast<int>(syncs / node_.options.tick);
 }
 
 /// On a hanging disk, running requests cannot finish, and this member cannot vote for a successor.
 /// So it proposes an entry without rows, and `tick` yields if enough other voters can store that.
 void partition_actor::begin_leadership_transfer(member_number to) {
-  if (node_.writes.is_hanging()) {
+  if (node_.own_ailment == ailment::hanging_disk || node_.writes.is_hanging()) {
     if (!replica_.has_pending_appends() && !backup_.is_paused()) replica_.propose_comparison_mark();
     return;
   }

@@ -120,8 +120,11 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
 
   void execute_replica_command(const replica_command& command);
   void begin_shutdown_handover(handover_progress& progress);
-  /// Unless `only` is 0, no other node may take over.
-  void hand_over_to_any_voter(const group_report& group, node_number only = 0);
+  void hand_over_if_unwell();
+  bool can_others_elect() const;
+  /// Only a node with less harm than `harm_limit` may take over, and unless `only` is 0, no other.
+  void hand_over_to_any_voter(const group_report& group, int harm_limit, node_number only = 0);
+  int handover_ticks_max() const;
   void begin_leadership_transfer(member_number to);
   void transfer_leadership_if_drained();
   void cancel_handover();

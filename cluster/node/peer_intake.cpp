@@ -76,7 +76,9 @@ void peer_intake::pass_on(node_number from, remote_rows rows) {
 
 void peer_intake::pass_on(node_number from, leadership_announcement announcement) {
   node_.send_to_forwarders(peer_message{from, announcement});
-  pass_on(from, node_message{std::move(announcement)});
+  // The time in the peer router's mailbox is no part of the round trip.
+  caf::anon_send(node_.peer_router,
+                 peer_message{from, std::move(announcement), node_.clock.monotonic_us()});
 }
 
 void peer_intake::pass_on(node_number from, node_message other) {

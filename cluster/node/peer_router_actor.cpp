@@ -5,6 +5,7 @@
 #include <caf/send.hpp>
 #include <utility>
 
+#include "base/encoding/message_pack.hpp"
 #include "base/log.hpp"
 #include "cluster/node/format_gate.hpp"
 #include "cluster/node/forwarding_actor.hpp"
@@ -62,6 +63,7 @@ caf::behavior peer_router_actor::make_behavior() {
           [this](peer_connected peer) {
             connected_.insert(peer.node);
             node_.clock.on_connected(peer.node);
+            health_.on_connected(peer.node, peer.incarnation);
             node_.publish_view(roster_, connected_);
             pushes_.on_connected(peer.node);
             if (roster_.version > 0) (void)send(peer.node, roster_);
@@ -70,6 +72,7 @@ caf::behavior peer_router_actor::make_behavior() {
           [this](peer_disconnected peer) {
             connected_.erase(peer.node);
             node_.clock.on_disconnected(peer.node);
+            health_.on_disconnected(peer.node);
             node_.publish_view(roster_, connected_);
             peer_loads_.erase(peer.node);
             formats_.erase(peer.node);
@@ -81,6 +84,8 @@ caf::behavior peer_router_actor::make_behavior() {
               caf::anon_send(partition, peer_lost{peer.node});
           },
           [this](peer_message& from_peer) {
+            if (const auto* news = std::get_if<leadership_announcement>(&from_peer.message))
+              health_.on_announcement(from_peer.node, *news, from_peer.arrived_us);
             std::visit([&](auto& one) { handle_message(from_peer.node, one); }, from_peer.message);
           },
           [this](const peer_redirect& redirect) {
@@ -111,6 +116,9 @@ void peer_router_actor::on_exit() {
 void peer_router_actor::tick() {
   node_.is_tick_queued = false;
   update_clock();
+  if (cut_peer_ != 0 && node_.faults.cut_peer() == 0) update_links();
+  const bool is_announcement_due = ticks_ % leadership_announcement::interval_ticks == 0;
+  const bool has_news = health_.tick(is_announcement_due);
   tick_partitions();
   for (const auto& one : node_.forwarders)
     if (one.needs_ticks) caf::anon_send(one.actor, forwarder_tick{});
@@ -118,9 +126,10 @@ void peer_router_actor::tick() {
   pushes_.tick();
   divide_entity_memory();
   formats_[node_.options.self] = node_.own_format_report();
-  if (ticks_++ % leadership_announcement::interval_ticks != 0) return;
-  for (const auto peer : connected_) announce_leaderships(peer);
-  advance_format_gate();
+  ++ticks_;
+  if (is_announcement_due || has_news)
+    for (const auto peer : connected_) announce_leaderships(peer);
+  if (is_announcement_due) advance_format_gate();
 }
 
 void peer_router_actor::update_clock() {
@@ -128,7 +137,7 @@ void peer_router_actor::update_clock() {
   node_.clock.update();
   const auto state = node_.clock.state();
   if (std::exchange(clock_state_, state) == state) return;
-  // A sleeping leader has to notice that it must hand over.
+  // A leader has to notice whether it may decide.
   for (const auto& partition : node_.partitions) caf::anon_send(partition, partition_flush{});
 }
 
@@ -165,8 +174,11 @@ void peer_router_actor::count_partitions_with_leader() {
   std::uint32_t count = 0;
   // Chat partitions always count: their outage must not take all nodes out of the load balancer.
   const auto map = node_.map.current();
-  for (keys::partition_number p = 0; p < node_.map.count(); ++p)
-    count += leaders_.leader(p) != 0 || node_.options.parts.is_chat(map->ranges[p].first);
+  for (keys::partition_number p = 0; p < node_.map.count(); ++p) {
+    const auto leader = leaders_.leader(p);
+    count += leader == node_.options.self || connected_.contains(leader) ||
+             node_.options.parts.is_chat(map->ranges[p].first);
+  }
   node_.partitions_with_leader.store(count, std::memory_order_relaxed);
 }
 
@@ -178,7 +190,11 @@ cluster_status peer_router_actor::current_cluster_status() const {
   for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p) {
     status.leaders.push_back(leaders_.leader(p));
     status.homes.push_back(node_.preference_of(p).home);
+    auto& own = status.replicas.emplace_back();
+    (void)unpack(node_.ports.state->members(p), own.stored);
+    own.applied = node_.ports.state->applied(p).index;
   }
+  status.known = roster_;
   if (auto own = read_own_load(node_)) status.loads.push_back(*std::move(own));
   for (const auto& [peer, load] : peer_loads_) status.loads.push_back(load);
   return status;
@@ -211,11 +227,14 @@ void peer_router_actor::announce_leaderships(node_number to) {
   announcement.load = read_own_load(node_);
   announcement.clock = node_.clock.own_reading();
   announcement.served_at = node_.outages.served_at();
-  announcement.searchable = node_.searchable_partitions();
+  health_.add_vitals(to, announcement);
+  const bool serves_others = node_.own_ailment == ailment::none;
+  announcement.searchable.emplace();
+  if (serves_others) announcement.searchable = node_.searchable_partitions();
   if (node_.ages.is_enabled() && is_in_own_region(to)) {
     announcement.recent.emplace();
     for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
-      if (node_.answers_stale_reads(p)) announcement.recent->push_back(p);
+      if (serves_others && node_.answers_stale_reads(p)) announcement.recent->push_back(p);
   }
   (void)send(to, announcement);
 }
@@ -243,13 +262,20 @@ void peer_router_actor::update_roster(roster newer) {
   for (const auto& one : roster_.nodes)
     if (one.node == node_.options.self)
       node_.active.store(one.standing == "active", std::memory_order_relaxed);
-  auto peers = peers_of(roster_, node_.options.self);
-  node_.clock.set_node_count(peers.size() + 1);
+  node_.clock.set_node_count(peers_of(roster_, node_.options.self).size() + 1);
+  health_.on_roster(roster_);
   node_.publish_operations(roster_);
   node_.publish_view(roster_, connected_);
-  node_.ports.node_links->set_peers(std::move(peers));
+  update_links();
   // A node that has an outdated address of the controller's node gets the new one in this way.
   send_to_all(roster_);
+}
+
+void peer_router_actor::update_links() {
+  cut_peer_ = node_.faults.cut_peer();
+  auto peers = peers_of(roster_, node_.options.self);
+  std::erase_if(peers, [&](const peer& one) { return one.node == cut_peer_; });
+  node_.ports.node_links->set_peers(std::move(peers));
 }
 
 /// Every node passes a new map on, so that it arrives before the redirects that depend on it.
@@ -328,6 +354,19 @@ void peer_router_actor::handle_message(node_number from, idle_announcement& anno
 void peer_router_actor::handle_message(node_number from, roster& newer) {
   if (newer.map.version < roster_.map.version) (void)send(from, roster_);
   update_roster(std::move(newer));
+}
+
+void peer_router_actor::handle_message(node_number from, node_fault& fault) {
+  // The node of the operator passes it to its peers, and those to theirs.
+  if (fault.is_for_all) {
+    fault.is_for_all = from == node_.options.self;
+    send_to_all(fault);
+  }
+  node_.faults.set(fault);
+  if (fault.duration_ms.count() > 0)
+    log_event(log_level::warning, "fault_injected",
+              {{"detail", node_.faults.describe(node_.health()->names)}});
+  if (cut_peer_ != node_.faults.cut_peer()) update_links();
 }
 
 void peer_router_actor::handle_message(node_number, cluster_replaced& news) {

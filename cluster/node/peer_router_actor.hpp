@@ -4,6 +4,7 @@
 ///   - sends pushes to the nodes that listen to them (push_routes),
 ///   - knows who leads each partition, and keeps the list of nodes and the partition map up to
 ///     date,
+///   - watches the health of this node (health_watch),
 ///   - sends a tick to each partition that is not asleep (idle_partitions).
 
 #include <caf/actor.hpp>
@@ -15,6 +16,7 @@
 #include <vector>
 
 #include "cluster/node/cluster_admin.hpp"
+#include "cluster/node/health/health_watch.hpp"
 #include "cluster/node/idle_partitions.hpp"
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/node/node_context.hpp"
@@ -28,6 +30,7 @@ namespace resalehub {
 
 struct peer_connected {
   node_number node;
+  std::uint64_t incarnation;
 };
 struct peer_disconnected {
   node_number node;
@@ -35,6 +38,7 @@ struct peer_disconnected {
 struct peer_message {
   node_number node;
   node_message message;
+  std::int64_t arrived_us = 0;  ///< set for a `leadership_announcement`
 };
 /// A node has answered a forwarded request with this hint.
 struct peer_redirect {
@@ -75,6 +79,7 @@ class peer_router_actor : public caf::event_based_actor {
   bool send(node_number to, const node_message& message);
   void learn_leader(const leader_hint& hint);
   void update_roster(roster newer);
+  void update_links();
   void update_map(const partition_map& newer);
   void send_to_all(const node_message& message);
   void announce_leaderships(node_number to);
@@ -109,6 +114,7 @@ class peer_router_actor : public caf::event_based_actor {
   void handle_message(node_number from, roster& newer);
   void handle_message(node_number from, idle_announcement& announcement);
   void handle_message(node_number from, cluster_replaced& news);
+  void handle_message(node_number from, node_fault& fault);
   template <class Message>
   void forward_to_partition(keys::partition_number partition, Message message);
 
@@ -116,6 +122,8 @@ class peer_router_actor : public caf::event_based_actor {
   leader_directory leaders_;
   idle_partitions idle_{node_.options.raft.heartbeat_ticks};
   std::map<node_number, node_load> peer_loads_;
+  health_watch health_{node_};
+  node_number cut_peer_ = 0;  ///< an injected fault keeps this node from connecting to that one
   roster roster_;
   format_reports formats_;  ///< of this node and connected ones
   std::set<node_number> connected_;

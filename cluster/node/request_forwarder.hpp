@@ -52,6 +52,7 @@ class request_forwarder {
   /// Returns the `number` of the forwarder that has made this ticket.
   static std::uint64_t number_in(std::uint64_t ticket) { return ticket >> number_shift; }
 
+  void set_leader_wait(milliseconds time) { leader_wait_ = time; }
   void send(request_envelope request);
   /// Until `flush`, gathers the requests to each node in one message.
   void gather() { is_gathering_ = true; }
@@ -123,7 +124,7 @@ class request_forwarder {
   leader_directory& leaders_;
   request_forwarder_owner& owner_;
   const host_ports& ports_;
-  const milliseconds leader_wait_;
+  milliseconds leader_wait_;
   const std::size_t requests_max_;
   /// Tickets start at a random number, so that late responses to an earlier process match no
   /// request.

@@ -214,6 +214,22 @@ decision_result on(const state& s, const cancel_drain& c) {
   return decision_with_empty_reply({drain_cancelled{c.node}});
 }
 
+decision_result on(const state& s, const set_maintenance& c) {
+  const auto* known = find_node_by_number(s, c.node);
+  if (known == nullptr) return unknown_node_problem();
+  if (is_removed(*known)) return node_removed_problem();
+  const auto is_resting = [&](node_number one) {
+    return std::ranges::count(s.in_maintenance, one) > 0;
+  };
+  if (is_resting(c.node) == c.is_on) return decision_with_empty_reply({});
+  const auto could_lead = [&](const node& one) {
+    return one.number != c.node && accepts_replicas(one) && !is_resting(one.number);
+  };
+  if (c.is_on && std::ranges::none_of(s.nodes, could_lead))
+    return problem{code::invalid_transition, "no other node could lead the partitions"};
+  return decision_with_empty_reply({maintenance_set{c.node, c.is_on}});
+}
+
 decision_result on(const state& s, const remove& c) {
   const auto* known = find_node_by_number(s, c.node);
   if (known == nullptr) return unknown_node_problem();
@@ -448,7 +464,7 @@ senders senders_of(const state&, const command& c) {
                 record_outages>(c))
     return sent_by::runtime;
   if (is_one_of<drain, cancel_drain, remove, remove_dead, open_format, split, merge,
-                confirm_restore, set_resizing>(c))
+                confirm_restore, set_resizing, set_maintenance>(c))
     return sent_by::runtime | sent_by::operator_;
   if (is_one_of<reconciliation::release_money>(c))
     return sent_by::operator_ | sent_by::entity<reconciliation_id>;
@@ -504,7 +520,14 @@ void apply_event(state& s, const drain_begun& e) {
 void apply_event(state& s, const drain_cancelled& e) {
   set_standing(s, e.node, node_standing::active);
 }
-void apply_event(state& s, const removed& e) { set_standing(s, e.node, node_standing::removed); }
+void apply_event(state& s, const removed& e) {
+  set_standing(s, e.node, node_standing::removed);
+  std::erase(s.in_maintenance, e.node);
+}
+void apply_event(state& s, const maintenance_set& e) {
+  if (e.is_on) s.in_maintenance.push_back(e.node);
+  else std::erase(s.in_maintenance, e.node);
+}
 void apply_event(state& s, const members_recorded& e) {
   for (const auto& one : e.changed) {
     const auto at = std::lower_bound(
@@ -520,6 +543,7 @@ view view_of(const state& s) {
   made.map = map_of(s);
   made.resizing = s.resizing;
   made.outages = s.outages;
+  if (!s.in_maintenance.empty()) made.in_maintenance = s.in_maintenance;
   made.format = s.format;
   made.restore = s.restore;
   for (const auto& one : s.nodes)

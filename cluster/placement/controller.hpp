@@ -84,10 +84,11 @@ struct state {
   std::optional<restore_record> restore = {};
   placement::resizing_record resizing = {};
   std::vector<outage> outages = {};
-  static constexpr std::string_view packed_only_if_set[] = {"outages"};
+  std::vector<node_number> in_maintenance = {};
+  static constexpr std::string_view packed_only_if_set[] = {"outages", "in_maintenance"};
 };
 RESALEHUB_DESCRIBE(state, partitions_count, next_number, nodes, partitions, version, format, map,
-                   restore, resizing, outages)
+                   restore, resizing, outages, in_maintenance)
 
 // -- commands: accepted from the system only, not from users --------------------------------------
 
@@ -201,10 +202,19 @@ struct record_outages {
   std::vector<outage> outages;
 };
 RESALEHUB_DESCRIBE(record_outages, version, outages)
+/// Sent by an operator, so that a node leads nothing but keeps its replicas, or to undo that. The
+/// reply is empty. Refused if no other node could lead.
+struct set_maintenance {
+  static constexpr std::uint32_t since_format = 9;
+  node_number node = 0;
+  bool is_on = true;
+};
+RESALEHUB_DESCRIBE(set_maintenance, node, is_on)
 using command =
     std::variant<join, announce, drain, cancel_drain, remove, remove_dead, record_members,
                  open_format, split, merge, record_map, confirm_restore, set_resizing,
-                 record_resizing, resize, record_outages, reconciliation::release_money>;
+                 record_resizing, resize, record_outages, reconciliation::release_money,
+                 set_maintenance>;
 RESALEHUB_DESCRIBE(join, key, name, region, address, http, admin, partitions, replaces, format,
                    profile, restore, market, payments, outages, is_rebuild, follows_browser)
 RESALEHUB_DESCRIBE(announce, number, key, region, address, http, admin, profile)
@@ -266,9 +276,14 @@ struct outages_recorded {
   std::vector<outage> outages;
 };
 RESALEHUB_DESCRIBE(outages_recorded, outages)
+struct maintenance_set {
+  node_number node = 0;
+  bool is_on = true;
+};
+RESALEHUB_DESCRIBE(maintenance_set, node, is_on)
 using event = std::variant<founded, joined, addresses_changed, drain_begun, drain_cancelled,
                            removed, members_recorded, format_opened, map_changed, restore_recorded,
-                           resizing_changed, outages_recorded>;
+                           resizing_changed, outages_recorded, maintenance_set>;
 RESALEHUB_DESCRIBE(founded, partitions, format)
 RESALEHUB_DESCRIBE(joined, number, key, name, region, address, http, admin, profile)
 RESALEHUB_DESCRIBE(addresses_changed, number, region, address, http, admin, profile)
@@ -320,12 +335,13 @@ struct view {
   std::optional<restore_record> restore = {};
   placement::resizing_record resizing = {};
   std::vector<outage> outages = {};
+  since_format<9, std::vector<node_number>> in_maintenance = {};  ///< not set if there is none
 };
 RESALEHUB_DESCRIBE(peer_node, number, name, address)
 RESALEHUB_DESCRIBE(join_outcome, number, replaces, partitions, peers, format, restore)
 RESALEHUB_DESCRIBE(node_summary, number, name, region, address, http, admin, standing, profile)
 RESALEHUB_DESCRIBE(view, partitions_count, nodes, partitions, version, format, map, restore,
-                   resizing, outages)
+                   resizing, outages, in_maintenance)
 
 // -- rules ----------------------------------------------------------------------------------------
 

@@ -12,7 +12,7 @@ namespace {
 
 struct movable_leadership {
   const group_view* group = nullptr;
-  std::vector<member_number> successors;  ///< voters on usable nodes that could take over at once
+  std::vector<member_number> successors;  ///< voters on well nodes that could take over at once
 };
 
 /// Returns how badly a leader of the group on this node is placed; 0 is best.
@@ -36,7 +36,7 @@ class leadership_balancer {
                       std::size_t actions_max)
       : view_(view), busy_(busy), actions_max_(actions_max) {
     for (const auto& node : view.nodes)
-      if (node.usable()) nodes_[node.number].node = &node;
+      if (node.may_lead()) nodes_[node.number].node = &node;
     for (const auto& group : view.groups) record_group_leader(group);
   }
 
@@ -72,8 +72,7 @@ class leadership_balancer {
   bool must_lose_leaderships(node_number number) const {
     return std::any_of(view_.nodes.begin(), view_.nodes.end(), [&](const node_view& node) {
       return node.number == number && node.reachable &&
-             (node.standing != node_standing::active || node.disk_low || node.indexing ||
-              node.clock_wrong);
+             (node.standing != node_standing::active || node.cause != ailment::none);
     });
   }
 
@@ -266,7 +265,7 @@ class leadership_balancer {
   const cluster_view& view_;
   const std::set<partition_number>& busy_;
   std::size_t actions_max_;
-  std::map<node_number, node_leaderships> nodes_;  ///< the leaderships of each usable node
+  std::map<node_number, node_leaderships> nodes_;  ///< the leaderships of each node that may lead
   std::vector<movable_leadership> leaving_;        ///< leaderships that their nodes have to give up
   std::vector<action> actions_;
 };

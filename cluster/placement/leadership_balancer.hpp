@@ -1,6 +1,6 @@
 #pragma once
-/// Moves leaderships between the existing voters: first away from nodes that are leaving or short
-/// of disk space and back to their homes, then to equal numbers of leaders, then to equal load. The
+/// Moves leaderships between the existing voters: first away from nodes that are leaving or
+/// unwell and back to their homes, then to equal numbers of leaders, then to equal load. The
 /// last step of `placement::next_actions`, which is its only caller. A pure function.
 
 #include <set>

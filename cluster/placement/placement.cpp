@@ -444,7 +444,8 @@ class placement_planner {
 
   member_number choose_next_leader(const group_view& group, const members& voters) const {
     for (const auto voter : voters)
-      if (group.members.is_voter(voter) && is_on_usable_node(voter) && group.has_caught_up(voter))
+      if (group.members.is_voter(voter) && node_hosting(voter).may_lead() &&
+          group.has_caught_up(voter))
         return voter;
     return 0;
   }
@@ -464,6 +465,20 @@ class placement_planner {
 
 std::vector<action> next_actions(const cluster_view& view) {
   return placement_planner{view}.plan_actions();
+}
+
+std::size_t count_missing_voters(const cluster_view& view, std::size_t data_nodes) {
+  std::set<node_number> present;
+  for (const auto& node : view.nodes)
+    if (node.standing != node_standing::removed && !node.dead) present.insert(node.number);
+  const auto wanted = std::min(view.options.replication, data_nodes);
+  std::size_t missing = 0;
+  for (const auto& group : view.groups) {
+    const auto found = std::ranges::count_if(
+        group.members.voters, [&](member_number voter) { return present.contains(node_of(voter)); });
+    missing += wanted - std::min(wanted, static_cast<std::size_t>(found));
+  }
+  return missing;
 }
 
 }  // namespace resalehub::placement

@@ -15,6 +15,7 @@
 
 #include "base/described.hpp"
 #include "cluster/network/membership.hpp"
+#include "cluster/network/node_vitals.hpp"
 #include "cluster/placement/preference.hpp"
 
 namespace resalehub {
@@ -34,17 +35,14 @@ struct node_view {
   node_standing standing = node_standing::active;
   bool reachable = false;  ///< the node reported within `cluster.failure_ms`
   bool dead = false;       ///< the node did not report for `cluster.replace_after_ms`
-  /// The node is short of disk space: it keeps its replicas, but should lead nothing and get no new
-  /// replicas.
-  bool disk_low = false;
-  bool indexing = false;     ///< it cannot answer searches yet, so it is treated like `disk_low`
-  bool clock_wrong = false;  ///< it is treated like `disk_low`, too
+  ailment cause = ailment::none;
   std::vector<std::string> labels = {};
 
+  /// Returns true if the node may get new replicas.
   bool usable() const {
-    return standing == node_standing::active && reachable && !dead && !disk_low && !indexing &&
-           !clock_wrong;
+    return standing == node_standing::active && reachable && !dead && takes_new_replicas(cause);
   }
+  bool may_lead() const { return usable() && cause == ailment::none; }
 };
 
 /// A leader's information about another member.
@@ -131,6 +129,10 @@ RESALEHUB_DESCRIBE(action, partition, index, what)
 /// If there are not enough nodes, a group shrinks for a node that is drained or removed, never for
 /// a dead one, which may come back.
 std::vector<action> next_actions(const cluster_view& view);
+
+/// Returns the voters that the groups lack, or have on nodes that are dead or removed. A group
+/// should have `replication` of them, but no more than `data_nodes`.
+std::size_t count_missing_voters(const cluster_view& view, std::size_t data_nodes);
 
 }  // namespace placement
 }  // namespace resalehub

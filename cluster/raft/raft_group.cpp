@@ -151,6 +151,8 @@ class raft_rs_group final : public raft_group {
   }
 
   void tick() override { resalehub_raft_tick(core_.get()); }
+  void tick_heartbeats() override { resalehub_raft_tick_heartbeats(core_.get()); }
+  void step_down() override { resalehub_raft_step_down(core_.get()); }
   void campaign() override { resalehub_raft_campaign(core_.get()); }
   void announce_commit() override { resalehub_raft_announce_commit(core_.get()); }
   raft_finding step(std::string_view message) override {

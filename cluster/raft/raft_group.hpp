@@ -29,6 +29,13 @@ struct raft_timing {
   int heartbeat_ticks;  ///< ticks between two heartbeats of a leader
 };
 
+/// The shortest election timeout that suits the measured round trips, in ticks. With 0,
+/// `raft_timing::election_ticks` holds.
+struct election_pace {
+  int usual_ticks = 0;    ///< for the peers that are well
+  int longest_ticks = 0;  ///< for all peers
+};
+
 struct raft_group_options {
   /// The group's number; used only in error texts and to vary election timeouts.
   group_number group = 0;
@@ -126,6 +133,8 @@ class raft_group {
 
   // -- inputs -------------------------------------------------------------------------------------
   virtual void tick() = 0;
+  /// Call this in place of some ticks to stretch the election timeout, which raft-rs cannot change.
+  virtual void tick_heartbeats() = 0;
   /// Starts an election at once. Used for a group with one member, which need not wait for the
   /// election timeout.
   virtual void campaign() = 0;
@@ -156,6 +165,8 @@ class raft_group {
   virtual bool change_members(const membership& wanted) = 0;
   /// Asks a voter to start an election at once. This may fail, see `is_transferring_leadership`.
   virtual void transfer_leadership(member_number to) = 0;
+  /// Makes a leader a follower. The other voters elect a new one after their timeout.
+  virtual void step_down() = 0;
   /// Returns true until the other member leads or an election timeout has passed.
   virtual bool is_transferring_leadership() const = 0;
   /// Reports whether a snapshot has reached a member that was in `need_snapshot`. The group then

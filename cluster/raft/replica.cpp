@@ -209,31 +209,35 @@ void replica::close_group() {
 
 // -- inputs ---------------------------------------------------------------------------------------
 
-void replica::tick() {
-  if (has_pending_appends()) ++append_wait_ticks_;
+void replica::tick(election_pace pace) {
   if (!group_) return;
+  snapshots_out_.tick();
+  silent_ticks_ = is_leader() ? 0 : silent_ticks_ + 1;
+  unapplied_mark_ticks_ = applied_ < search_mark_.index ? unapplied_mark_ticks_ + 1 : 0;
+  const auto shortest = options_.timing.election_ticks;
+  const bool needs_all = is_leader() || silent_ticks_ > leaderless_timeouts * shortest;
+  election_ticks_ = std::max(shortest, needs_all ? pace.longest_ticks : pace.usual_ticks);
+  tick_remainder_ += shortest;
+  if (tick_remainder_ < election_ticks_) return group_->tick_heartbeats();
+  tick_remainder_ %= election_ticks_;
   group_->tick();
   // Voters that do not miss the leader yet ignore an early election, so repeat it once.
   if (role_ == raft_role::pre_candidate && early_ticks_ > 0 && --early_ticks_ == 0)
     group_->campaign();
-  snapshots_out_.tick();
   recent_log_ends_.push_back(group_->last_index());
   if (std::ssize(recent_log_ends_) > options_.timing.election_ticks / 2 + 1)
     recent_log_ends_.pop_front();
-  silent_ticks_ = is_leader() ? 0 : silent_ticks_ + 1;
-  unapplied_mark_ticks_ = applied_ < search_mark_.index ? unapplied_mark_ticks_ + 1 : 0;
   stalled_ticks_ = is_leader() && committed_ < group_->last_index() ? stalled_ticks_ + 1 : 0;
 }
 
 void replica::set_leader_silence(std::uint64_t term, int ticks) {
   if (!group_ || role_ != raft_role::follower || term != group_->term()) return;
-  group_->set_silent_ticks(ticks);
+  group_->set_silent_ticks(ticks * options_.timing.election_ticks / election_ticks_);
   silent_ticks_ = ticks;
   early_ticks_ = 0;
 }
 
 void replica::on_append_durable(std::uint64_t ready) {
-  append_wait_ticks_ = 0;
   if (stale_appends_ > 0 && !has_bug(bug::stale_append_counted)) {
     --stale_appends_;
     return;
@@ -416,6 +420,10 @@ void replica::yield_to_faster_voter() {
   // The successor must win without this member, which cannot store a vote.
   if (2 * faster.size() > members().voters.size())
     group_->transfer_leadership(faster[options_.partition % faster.size()]);
+}
+
+void replica::step_down() {
+  if (is_leader()) group_->step_down();
 }
 
 /// Proposes new members to the group. New learners get a member id here. When the change is
@@ -641,7 +649,9 @@ group_progress replica::make_group_progress() const {
                           .committed = committed_,
                           .logs = {{.node = options_.node, .index = group_->last_index()}}};
   for (const auto& other : group_->progress())
-    progress.logs.push_back({.node = node_of(other.member), .index = other.matched});
+    progress.logs.push_back({.node = node_of(other.member),
+                             .index = other.matched,
+                             .snapshot_bytes = snapshots_out_.acknowledged_bytes(other.member)});
   return progress;
 }
 

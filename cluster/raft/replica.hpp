@@ -74,7 +74,7 @@ class replica {
   void open(stored_log stored);
 
   // -- inputs: call `process_ready` after one or several of them ----------------------------------
-  void tick();
+  void tick(election_pace pace = {});
   /// Sets for how many ticks the leader of `term` has been silent. Call it for a follower that
   /// stops or starts to get ticks.
   void set_leader_silence(std::uint64_t term, int ticks);
@@ -106,6 +106,8 @@ class replica {
   /// Starts a transfer if this leader waits for its own disk, while a majority of the voters has
   /// stored all its entries. Running requests get the error of a lost leader.
   void yield_to_faster_voter();
+  /// Stops leading without a successor. Running requests get the same error.
+  void step_down();
   /// Deletes log entries that the synced state contains. Keeps entries that an active member still
   /// lacks, unless the log has grown to four times its limit: then that member gets a snapshot.
   void compact_log();
@@ -120,8 +122,8 @@ class replica {
   bool is_leader() const { return role_ == raft_role::leader; }
   /// Returns true while an append is not synced. `propose` then only adds to the queue.
   bool has_pending_appends() const { return pending_appends_ > 0; }
-  /// Returns for how many ticks appends have been pending without one becoming durable.
-  int append_wait_ticks() const { return append_wait_ticks_; }
+  /// Returns the shortest election timeout, as the last `tick` has stretched it.
+  int election_ticks() const { return election_ticks_; }
   /// Returns true if lists may be read from this node's rows. Only a leader knows that its rows are
   /// complete.
   bool can_serve_scans() const { return leading_; }
@@ -156,6 +158,8 @@ class replica {
  private:
   static constexpr int leader_lost_ticks = 100;
   static constexpr int stalled_timeouts = 10;  ///< in election timeouts
+  /// After so many election timeouts without a leader, an election may need a slow peer.
+  static constexpr int leaderless_timeouts = 4;
 
   void create_initial_group(stored_log& stored, applied_position& at);
   raft_group_options group_options(const applied_position& at) const;
@@ -198,7 +202,8 @@ class replica {
   search_mark search_mark_;
   int unapplied_mark_ticks_ = 0;  ///< ticks without progress of the applier towards `search_mark_`
   int pending_appends_ = 0;
-  int append_wait_ticks_ = 0;
+  int election_ticks_ = options_.timing.election_ticks;
+  int tick_remainder_ = 0;  ///< the group gets its next tick when this reaches `election_ticks_`
   /// Number of log appends that were pending when the Raft group was closed or restarted. Their
   /// completion is ignored.
   int stale_appends_ = 0;

@@ -4,6 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include "base/log.hpp"
+
 namespace resalehub {
 namespace {
 
@@ -16,6 +18,8 @@ constexpr int probe_interval_ticks = 8;
 constexpr int refused_ticks_max = 100;
 /// On a narrow link, a probe waits behind the chunks of all partitions.
 constexpr int silent_ticks_max = 6000;
+/// A shorter snapshot is not logged.
+constexpr int progress_interval_ticks = 100;
 
 }  // namespace
 
@@ -79,11 +83,10 @@ snapshot_sender::session* snapshot_sender::find_session(member_number to, std::u
 void snapshot_sender::receive(const snapshot_acknowledgement& acknowledgement) {
   auto* found = find_session(acknowledgement.from, acknowledgement.session);
   if (found == nullptr) return;
-  if (acknowledgement.ended) {
-    sessions_.erase(acknowledgement.from);
-    return finished_(acknowledgement.from, acknowledgement.arrived ? snapshot_outcome::arrived
-                                                                   : snapshot_outcome::failed);
-  }
+  if (acknowledgement.arrived) drop_acknowledged(*found, acknowledgement.number);
+  if (acknowledgement.ended)
+    return finish(acknowledgement.from,
+                  acknowledgement.arrived ? snapshot_outcome::arrived : snapshot_outcome::failed);
   auto& one = *found;
   one.silent_ticks = one.refused_ticks = 0;
   drop_acknowledged(one, acknowledgement.number);
@@ -96,6 +99,9 @@ void snapshot_sender::drop_acknowledged(session& one, std::uint64_t number) cons
     const auto waited = ticks_ - one.pending.front().sent_at_tick;
     const auto window = waited < prompt_acknowledgement_ticks ? one.window + 1 : one.window - 1;
     one.window = std::clamp(window, chunk_window_min, chunk_window_max);
+    const auto bytes = std::get<snapshot_part>(one.pending.front().part).chunk.rows.size();
+    one.acknowledged_bytes += bytes;
+    count(&sender_.counters(), &runtime_metrics::snapshot_bytes, bytes);
     one.pending.pop_front();
     if (one.in_flight > 0) --one.in_flight;
   }
@@ -110,6 +116,7 @@ void snapshot_sender::tick() {
   ++ticks_;
   std::vector<member_number> lost;
   for (auto& [to, one] : sessions_) {
+    if (++one.age_ticks % progress_interval_ticks == 0) log_progress("snapshot_progress", one);
     if (one.pending.empty() && one.is_reading) continue;
     ++one.silent_ticks;
     ++one.refused_ticks;
@@ -118,10 +125,26 @@ void snapshot_sender::tick() {
     if (one.silent_ticks >= silent_ticks_max || one.refused_ticks >= refused_ticks_max)
       lost.push_back(to);
   }
-  for (const auto to : lost) {
-    sessions_.erase(to);
-    finished_(to, snapshot_outcome::failed);
-  }
+  for (const auto to : lost) finish(to, snapshot_outcome::failed);
+}
+
+void snapshot_sender::finish(member_number to, snapshot_outcome outcome) {
+  if (const auto& one = sessions_.at(to); one.age_ticks >= progress_interval_ticks)
+    log_progress(outcome == snapshot_outcome::arrived ? "snapshot_sent" : "snapshot_failed", one);
+  sessions_.erase(to);
+  finished_(to, outcome);
+}
+
+void snapshot_sender::log_progress(std::string_view event, const session& one) const {
+  log_event(log_level::info, event,
+            {{"partition", partition_},
+             {"node", node_of(one.header.to)},
+             {"bytes", one.acknowledged_bytes}});
+}
+
+std::optional<std::uint64_t> snapshot_sender::acknowledged_bytes(member_number member) const {
+  const auto found = sessions_.find(member);
+  return found != sessions_.end() ? std::optional{found->second.acknowledged_bytes} : std::nullopt;
 }
 
 }  // namespace resalehub

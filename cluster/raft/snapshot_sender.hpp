@@ -43,6 +43,8 @@ class snapshot_sender {
   void abort_all() { sessions_.clear(); }  ///< ends all snapshots without calling back
   bool is_sending() const { return !sessions_.empty(); }
   bool is_sending_to(member_number member) const { return sessions_.contains(member); }
+  /// Returns nothing unless the member is receiving a snapshot.
+  std::optional<std::uint64_t> acknowledged_bytes(member_number member) const;
 
  private:
   struct pending_chunk {
@@ -57,6 +59,8 @@ class snapshot_sender {
     std::deque<pending_chunk> pending = {};  ///< the chunks after the acknowledged ones
     std::size_t in_flight = 0;               ///< the link has accepted so many of `pending`
     std::uint64_t acknowledged = 0;
+    std::uint64_t acknowledged_bytes = 0;
+    int age_ticks = 0;
     bool is_reading = false;
     bool has_read_all = false;
     bool is_probed = false;  ///< a probe has left since chunks were last repeated
@@ -68,6 +72,8 @@ class snapshot_sender {
   void send_probe(session& one) const;
   bool send_part(session& one, const node_message& part) const;
   void drop_acknowledged(session& one, std::uint64_t number) const;
+  void finish(member_number to, snapshot_outcome outcome);
+  void log_progress(std::string_view event, const session& one) const;
   session* find_session(member_number to, std::uint64_t number);
 
   keys::partition_number partition_;

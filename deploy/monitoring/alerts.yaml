@@ -26,6 +26,38 @@ groups:
             Start that node, or list its new address in the option join. If it is lost, run
             `ctl remove NODE --dead`. If a majority is lost for good, `ctl` cannot work: stop this
             node and run `resalehub cluster recover`.
+      - alert: NodeSick
+        expr: resalehub_node_unwell{cause=~".*_disk|.*_link|stalling"} > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The node leads nothing, and its state is {{ $labels.cause }}."
+          action: "`resalehub ctl health` names the cause. See docs/operate/health.md in the manual."
+      - alert: SyncsSlow
+        expr: >-
+          rate(resalehub_log_sync_duration_seconds_sum[5m]) /
+          rate(resalehub_log_sync_duration_seconds_count[5m]) > 0.1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: A sync of the disk takes over 100 ms. If most nodes say so, every change waits.
+          action: Look for errors in dmesg, a throttled volume, or other programs that use the disk.
+      - alert: RoundTripsSlow
+        expr: >-
+          rate(resalehub_peer_round_trip_seconds_sum[5m]) /
+          rate(resalehub_peer_round_trip_seconds_count[5m]) > 0.4
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "A round trip to {{ $labels.peer }} takes over 400 ms."
+          action: Look for a full link or lost packets. `resalehub ctl health` shows all links.
+      - alert: ReplicasMissing
+        expr: resalehub_replicas_missing > 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: Partitions have too few replicas. One more failure may stop them.
+          action: Undo a drain with `ctl keep NODE`, start the lost node, or add another one.
       - alert: ClockWrong
         expr: resalehub_clock_wrong > 0
         labels: { severity: critical }

@@ -14,6 +14,8 @@ class node_status {
   virtual bool ready() const = 0;
   /// Returns a sentence for the response of /readyz while the node is not ready.
   virtual std::string not_ready_reason() const { return "The node is starting or shutting down."; }
+  /// Returns a sentence for the same response while the node is ready; usually an empty one.
+  virtual std::string ready_remark() const { return {}; }
   /// Returns all metrics in the Prometheus text format.
   virtual std::string metrics_text() const = 0;
   /// Counts one response. `route` is the pattern of its route, or "-" if there was none.

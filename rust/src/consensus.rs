@@ -73,6 +73,11 @@ pub extern "C" fn resalehub_raft_tick(group: *mut Guarded) {
 }
 
 #[no_mangle]
+pub extern "C" fn resalehub_raft_tick_heartbeats(group: *mut Guarded) {
+    guard(group, |inner| inner.tick_heartbeats())
+}
+
+#[no_mangle]
 pub extern "C" fn resalehub_raft_campaign(group: *mut Guarded) {
     guard(group, |inner| inner.campaign())
 }
@@ -115,6 +120,11 @@ pub extern "C" fn resalehub_raft_read_index(group: *mut Guarded, context: u64) -
 #[no_mangle]
 pub extern "C" fn resalehub_raft_set_election_ticks(group: *mut Guarded, ticks: u64) {
     guard(group, |inner| inner.set_election_ticks(ticks))
+}
+
+#[no_mangle]
+pub extern "C" fn resalehub_raft_step_down(group: *mut Guarded) {
+    guard(group, |inner| inner.step_down())
 }
 
 #[no_mangle]

@@ -54,6 +54,7 @@ add_library(resalehub_simulated_cluster STATIC
   disk_faults.cpp
   log_checker.cpp
   long_faults.cpp
+  majority_progress.cpp
   outside_providers.cpp
   process.cpp
   simulated_cluster.cpp
@@ -229,7 +230,8 @@ add_executable(fault_matrix_test scenarios/fault_matrix_test.cpp)
 target_link_libraries(fault_matrix_test PRIVATE resalehub_test_main resalehub_kit)
 add_executable(simulated_cluster_test scenarios/cluster_test.cpp scenarios/failover_test.cpp scenarios/idle_test.cpp
   scenarios/moderation_outage_test.cpp scenarios/split_test.cpp scenarios/regions_test.cpp scenarios/upgrade_test.cpp
-  scenarios/long_absence_test.cpp scenarios/roles_test.cpp scenarios/soak_test.cpp scenarios/versions_test.cpp)
+  scenarios/long_absence_test.cpp scenarios/sick_nodes_test.cpp
+  scenarios/roles_test.cpp scenarios/soak_test.cpp scenarios/versions_test.cpp)
 target_link_libraries(simulated_cluster_test PRIVATE resalehub_test_main resalehub_kit)
 
 # The part of the kit that needs the gateway.

@@ -3,6 +3,7 @@
 // workloads find no violation, and all replicas are equal.
 
 #include "actors/entity_kinds.hpp"
+#include "tests/simulation/majority_progress.hpp"
 #include "tests/simulation/stable_hash.hpp"
 #include "tests/simulation/workload_mix.hpp"
 #include "tests/simulation/workloads/account_entity.hpp"
@@ -145,7 +146,10 @@ run_result run(run_options options, schedule faults, trace& log) {
     options.machines = std::max(options.machines, 3u);
     shorten_fault_phase(options, faults, 8000);
   }
+  if (options.has_lasting_faults()) options.machines = std::max(options.machines, 3u);
   simulated_cluster cluster(options, log, kinds);
+  if (options.has_lasting_faults() && draw_sick_machines(options).count() > 1)
+    cluster.options_of_nodes().placement.replication = options.machines;
   if (has_auction) {
     cluster.environment().has_settings = true;
     cluster.environment().auctions =
@@ -171,6 +175,7 @@ run_result run(run_options options, schedule faults, trace& log) {
   for (auto& one : work) one.clients->start();
   cluster.schedule_faults(faults);
   cluster.run_for((options.warmup_ms + options.fault_phase_ms) * millisecond_ns);
+  if (!cluster.first_violation() && options.has_lasting_faults()) check_majority_progress(cluster);
   if (!cluster.first_violation()) recover(cluster, work);
   run_result out;
   out.broken = cluster.first_violation();

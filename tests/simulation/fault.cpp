@@ -14,7 +14,7 @@ struct kind_row {
 };
 
 // In the order of the enum.
-constexpr std::array<kind_row, fault_kinds + 2> kinds{{
+constexpr std::array<kind_row, fault_kinds + 5> kinds{{
     {"slow_link", fault_class::links_slow},
     {"delay_spike", fault_class::links_slow},
     {"one_way_block", fault_class::links_cut},
@@ -44,6 +44,9 @@ constexpr std::array<kind_row, fault_kinds + 2> kinds{{
     {"days_pass", fault_class::days},
     {"rolled_back_disk", fault_class::disks_rotten},
     {"damaged_table", fault_class::disks_rotten},
+    {"slow_disk", fault_class::disks_stalled},
+    {"flapping_link", fault_class::links_cut},
+    {"stutter", fault_class::pauses},
 }};
 
 constexpr std::array<std::string_view, fault_classes> classes{

@@ -54,6 +54,10 @@ enum class fault_kind : std::uint8_t {
   // No seed draws these faults of disks; the workload "bad_disk" schedules them.
   rolled_back_disk,  ///< at the end the process dies, and gets the disk of the fault's start back
   damaged_table,     ///< 16 bytes of a table file change [one of them]
+  // Only the mode with lasting faults draws these (majority_progress.hpp).
+  slow_disk,      ///< each write to the log takes longer [milliseconds]
+  flapping_link,  ///< a partition in two fifths of the time [milliseconds of each silence]
+  stutter,        ///< a pause in nine tenths of the time [milliseconds of each pause]
 };
 /// The number of kinds that seeds draw.
 inline constexpr std::size_t fault_kinds = 27;

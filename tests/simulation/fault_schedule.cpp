@@ -24,6 +24,9 @@ fault_range range_of(fault_kind kind) {
     case fault_kind::partition: return {200, 20'000};
     case fault_kind::rolled_back_disk:
     case fault_kind::damaged_table:
+    case fault_kind::slow_disk:
+    case fault_kind::flapping_link:
+    case fault_kind::stutter:
     case fault_kind::reset: return {};
     case fault_kind::message_loss: return {1'000, 15'000, 1'000, 100'000};
     case fault_kind::silent_loss: return {1'000, 15'000, 1'000, 30'000};
@@ -150,6 +153,8 @@ std::int64_t down_until_ms(const fault& one) {
     case fault_kind::crash:
     case fault_kind::crash_loop:
     case fault_kind::pause:
+    case fault_kind::stutter:
+    case fault_kind::slow_disk:
     case fault_kind::stalled_disk:
     case fault_kind::full_disk: return one.end_ms() + restart_ms;
     case fault_kind::write_failure:
@@ -161,6 +166,7 @@ std::int64_t down_until_ms(const fault& one) {
     case fault_kind::days_pass:
     case fault_kind::crash_all:  // a majority is down, but no synced data is lost
     case fault_kind::slow_link:
+    case fault_kind::flapping_link:
     case fault_kind::delay_spike:
     case fault_kind::one_way_block:
     case fault_kind::partition:

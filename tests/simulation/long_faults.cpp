@@ -1,4 +1,5 @@
-// The faults of a simulated cluster that last for days: absences and restores.
+// The faults of a simulated cluster that last long: absences of days, restores, and faults that
+// keep returning.
 
 #include "tests/simulation/outside_providers.hpp"
 #include "tests/simulation/workload.hpp"
@@ -56,6 +57,21 @@ void simulated_cluster::pass_days(const fault& one) {
   network_.expire_late_messages(has_keyed_client_request);
   // A node that forwards such a request repeats it until a deadline on the monotonic clock.
   for (auto& each : machines_) each->clock->advance_monotonic(client_attempt_max);
+}
+
+void simulated_cluster::repeat(const fault& one) {
+  const bool is_stutter = one.kind == fault_kind::stutter;
+  auto once = one;
+  once.kind = is_stutter ? fault_kind::pause : fault_kind::partition;
+  once.duration_ms = std::min(one.strength, one.duration_ms);
+  apply(once);
+  const auto period_ms = is_stutter ? one.strength * 10 / 9 + 1 : one.strength * 5 / 2;
+  auto rest = one;
+  rest.duration_ms -= period_ms;
+  if (rest.duration_ms <= 0) return;
+  time_.after(period_ms * millisecond_ns, [this, rest, healings = healings_] {
+    if (healings == healings_) repeat(rest);
+  });
 }
 
 outside_providers& simulated_cluster::use_outside_providers() {

@@ -38,6 +38,9 @@ void add_effect(path_state& state, const fault& by) {
     case fault_kind::rolled_back_disk:
     case fault_kind::days_pass:
     case fault_kind::damaged_table:
+    case fault_kind::slow_disk:
+    case fault_kind::flapping_link:
+    case fault_kind::stutter:
     case fault_kind::flipped_bit:
     case fault_kind::clock_jump:
     case fault_kind::clock_drift:

@@ -73,6 +73,10 @@ bool run_options::has_regions() const { return std::ranges::count(workloads, "re
 
 bool run_options::has_resizing() const { return std::ranges::count(workloads, "resizing") > 0; }
 
+bool run_options::has_lasting_faults() const {
+  return std::ranges::count(workloads, "lasting") > 0;
+}
+
 bool run_options::has(fault_class which) const {
   return std::find(faults.begin(), faults.end(), which) != faults.end();
 }
@@ -116,6 +120,21 @@ run_options with_splits(run_options drawn) {
 run_options with_resizing(run_options drawn) {
   drawn = with_splits(std::move(drawn));
   drawn.workloads.emplace_back("resizing");
+  return drawn;
+}
+
+run_options with_lasting_faults(run_options drawn) {
+  random_stream choices(drawn.seed, "options/lasting");
+  drawn.machines = drawn.machines == 5 ? 5 : 3;
+  drawn.partitions = static_cast<std::uint32_t>(choices.between(2, 6));
+  drawn.clients = std::min(drawn.clients, 3u);
+  drawn.fault_phase_ms /= 6;
+  std::erase_if(drawn.faults, [](fault_class which) {
+    return which == fault_class::replacements || which == fault_class::disks_rotten ||
+           which == fault_class::days;
+  });
+  const std::vector<std::string> simple{"outbox", "feed", "carts", "purchases"};
+  drawn.workloads = {choices.one_of(simple), "lasting"};
   return drawn;
 }
 

@@ -34,6 +34,7 @@ struct run_options {
 
   bool has_regions() const;
   bool has_resizing() const;
+  bool has_lasting_faults() const;
   bool has(fault_class which) const;
   friend bool operator==(const run_options&, const run_options&) = default;
 };
@@ -45,6 +46,10 @@ run_options draw_options(std::uint64_t seed, std::span<const std::string_view> o
 run_options with_splits(run_options drawn);
 /// The same with "resizing", so that the controller starts the moves instead of an operator.
 run_options with_resizing(run_options drawn);
+
+/// Adds "lasting" (majority_progress.hpp) to one simple workload, and leaves out the faults that
+/// lose data or time.
+run_options with_lasting_faults(run_options drawn);
 
 std::string to_text(const run_options& options);
 /// Returns nothing if the line is not exactly in the form that `to_text` writes.

@@ -29,7 +29,7 @@ class discarding_listener final : public link_listener {
 
 /// Returns true if a workload compares all public events at its end, so that none may expire.
 bool compares_all_events(const run_options& of) {
-  constexpr std::array<std::string_view, 6> readers{"auctions", "feed",     "notifications",
+  constexpr std::array<std::string_view, 7> readers{"auctions", "feed",     "lasting", "notifications",
                                                     "splits",   "webhooks", "wishes"};
   return std::ranges::find_first_of(of.workloads, readers) != of.workloads.end();
 }
@@ -278,7 +278,7 @@ bool simulated_cluster::start_cluster() {
   for (auto& one : machines_) start(*one);
   std::size_t joined = 0;
   for (const auto& one : machines_) joined += one->absent ? 0 : 1;
-  const auto wanted = std::min<std::size_t>(3, joined);
+  const auto wanted = std::min(environment_.options.placement.replication, joined);
   bool complete = false;
   bool waiting = false;
   const bool begun = run_until_true(
@@ -460,8 +460,20 @@ void simulated_cluster::restart_later(simulated_machine& of, virtual_ns delay) {
 
 void simulated_cluster::tick(simulated_machine& of, std::uint64_t generation) {
   if (of.generation != generation || !of.running) return;
-  if (!of.paused) of.running->tick();
-  time_.after(tick_ns, [this, &of, generation] { tick(of, generation); });
+  of.running->tick();
+  if (const auto& node = of.running->actors().shared_context();
+      std::exchange(of.noted_ailment, node.own_ailment) != node.own_ailment)
+    note(of.number, "health", 0, node.health()->own().sentence);
+  run_when_resumed(of, time_.now() + tick_ns, [this, &of, generation] { tick(of, generation); });
+}
+
+/// A timer or a write that ends during a pause is noticed soon after the process continues.
+void simulated_cluster::run_when_resumed(simulated_machine& of, virtual_ns at,
+                                         std::function<void()> work) {
+  time_.at(at, [this, &of, work = std::move(work)]() mutable {
+    if (!of.paused) return work();
+    run_when_resumed(of, time_.now() + 5 * millisecond_ns, std::move(work));
+  });
 }
 
 void simulated_cluster::handle_one_message(simulated_machine& of) {
@@ -479,19 +491,20 @@ void simulated_cluster::plan_disk_work(simulated_machine& of) {
   const auto generation = of.generation;
   const auto plan = [&](bool& planned, virtual_ns takes, auto round) {
     if (std::exchange(planned, true)) return;
-    const auto begin = std::max(time_.now(), of.stalled_until);
-    time_.at(begin + takes, [this, &of, &planned, generation, round] {
+    // Look again each second, because `end_faults` may end a stall early.
+    const auto begin = std::clamp(of.stalled_until, time_.now(), time_.now() + second_ns);
+    run_when_resumed(of, begin + takes, [this, &of, &planned, generation, round] {
       if (of.generation != generation || !of.running) return;
       planned = false;
-      if (!of.paused && time_.now() >= of.stalled_until) round(*of.running);
+      if (time_.now() >= of.stalled_until) round(*of.running);
       plan_disk_work(of);
       restart_if_failed(of);
     });
   };
   if (of.running->log_pending())
     plan(of.log_planned,
-         (200 + static_cast<virtual_ns>(cost_random_.below(2000))) * microsecond_ns *
-             of.log_slowdown,
+         of.sync_delay + (200 + static_cast<virtual_ns>(cost_random_.below(2000))) *
+                             microsecond_ns * of.log_slowdown,
          [](process& who) { who.run_log_writer(); });
   if (of.running->state_pending() && (of.is_round_due || of.running->is_state_urgent()))
     plan(of.state_planned,
@@ -635,6 +648,7 @@ void simulated_cluster::apply(const fault& one) {
   if (newest_map().move) ++counts_["faults begun during a split or merge"];
   note(0, "fault", static_cast<std::uint64_t>(one.kind), to_text(one));
   if (one.kind == fault_kind::days_pass) return pass_days(one);
+  if (one.kind == fault_kind::flapping_link || one.kind == fault_kind::stutter) return repeat(one);
   if (simulation::apply_fault(one, network_, time_)) return;
   for (const auto number : one.machines.list()) {
     auto& of = at(number);
@@ -651,6 +665,9 @@ bool simulated_cluster::apply_to_disk(const fault& one, simulated_machine& of) {
     of.disk->fail_sync(static_cast<int>(one.strength) + 1);
   } else if (one.kind == fault_kind::stalled_disk) {
     of.stalled_until = std::max(of.stalled_until, time_.now() + duration);
+  } else if (one.kind == fault_kind::slow_disk) {
+    of.sync_delay = one.strength * millisecond_ns;
+    time_.after(duration, [&of] { of.sync_delay = 0; });
   } else if (one.kind == fault_kind::full_disk) {
     if (one.strength > 0) {
       if (of.running)
@@ -731,11 +748,12 @@ void simulated_cluster::make_steady() {
 }
 
 void simulated_cluster::end_faults() {
+  ++healings_;
   network_.heal();
   for (auto& one : machines_) {
     one->down = false;
     one->paused = false;
-    one->stalled_until = 0;
+    one->stalled_until = one->sync_delay = 0;
     one->disk->set_capacity(0);
     one->disk->fail_sync(0);
     one->disk->fail_write(0);

@@ -34,7 +34,9 @@ struct simulated_machine {
   virtual_ns stalled_until = 0;  ///< its disk finishes no read or write before
   virtual_ns log_slowdown = 1;   ///< factor for the duration of writes to the log
   virtual_ns state_slowdown = 1;
+  virtual_ns sync_delay = 0;  ///< added to the duration of each write to the log
   virtual_ns read_delay = 0;  ///< added to the duration of each read of the state
+  ailment noted_ailment = ailment::none;  ///< the last one in the trace
   bool paused = false;
   bool down = false;           ///< a fault keeps it from starting
   bool absent = false;         ///< not part of the cluster yet
@@ -161,6 +163,7 @@ class simulated_cluster {
   void restart_later(simulated_machine& of, virtual_ns delay);
 
   void tick(simulated_machine& of, std::uint64_t generation);
+  void run_when_resumed(simulated_machine& of, virtual_ns at, std::function<void()> work);
   void handle_one_message(simulated_machine& of);
   void plan_disk_work(simulated_machine& of);
   void start_round_interval(simulated_machine& of);
@@ -172,6 +175,7 @@ class simulated_cluster {
   void apply_to_process(const fault& one, simulated_machine& of);
   void pause(simulated_machine& of, virtual_ns duration);
   void pass_days(const fault& one);
+  void repeat(const fault& one);
   bool can_lose(const simulated_machine& of);
   // In disk_faults.cpp.
   void schedule_rollback(simulated_machine& of, virtual_ns delay);
@@ -202,6 +206,7 @@ class simulated_cluster {
   std::map<entity_id, std::uint64_t> skipped_versions_;
   milliseconds skipped_time_{};
   std::uint64_t restores_ = 0;
+  std::uint64_t healings_ = 0;  ///< counts the calls of `end_faults`
 };
 
 }  // namespace resalehub::simulation

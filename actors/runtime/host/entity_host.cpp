@@ -295,7 +295,7 @@ void entity_host::send_to_actor(std::uint64_t number, pending_request& entry, ca
   request.responses_received = slot.responses_received;
   request.mode = envelope.mode;
   // An inspection keeps its body, because `finish_inspection` reads it.
-  if (envelope.mode == request_mode::inspect) request.body = envelope.body;
+  if (envelope.mode == request_mode::inspect || entry.is_repeatable) request.body = envelope.body;
   else request.body = std::move(envelope.body);
   request.ctx.self = envelope.to;
   request.ctx.caller = envelope.by;

@@ -112,6 +112,8 @@ class entity_host {
   /// Starts to serve the partition. Call this after everything committed by earlier leaders is
   /// applied. `is_leading` becomes true when the outbox has been read.
   void start_leading(std::uint64_t term);
+  /// Returns the running requests that should go to the next leader. Call it before `stop_leading`.
+  std::vector<request_envelope> take_repeatable_requests() { return requests_.take_repeatable(); }
   /// Evicts all entities and refuses all requests with `why`.
   void stop_leading(const problem& why);
   bool is_leading() const { return leading_; }

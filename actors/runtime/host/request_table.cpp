@@ -3,6 +3,17 @@
 #include "actors/runtime/runtime_metrics.hpp"
 
 namespace resalehub {
+namespace {
+
+constexpr std::size_t repeatable_body_bytes_max = 4096;
+
+bool is_repeatable(const request_envelope& request) {
+  return (request.mode == request_mode::keyed || request.mode == request_mode::query) &&
+         request.from_node == 0 && request.sink && !request.record_refusal &&
+         request.trigger_key.empty() && request.body.size() <= repeatable_body_bytes_max;
+}
+
+}  // namespace
 
 waiter make_waiter(const request_envelope& request) {
   return {.ticket = request.ticket, .sink = request.sink, .deadline = request.deadline};
@@ -22,6 +33,7 @@ std::uint64_t request_table::add(request_envelope request) {
   const auto number = next_number_++;
   auto& entry = requests_[number];
   if (request.sink) entry.waiters.push_back(make_waiter(request));
+  entry.is_repeatable = is_repeatable(request);
   entry.share = shares_.add(request.to.kind);
   entry.envelope = std::move(request);
   entry.envelope.sink = nullptr;
@@ -75,6 +87,19 @@ void request_table::erase(std::uint64_t number) {
   auto indexed = by_request_id_.find(found->second.envelope.id);
   if (indexed != by_request_id_.end() && indexed->second == number) by_request_id_.erase(indexed);
   requests_.erase(found);
+}
+
+std::vector<request_envelope> request_table::take_repeatable() {
+  std::vector<request_envelope> taken;
+  for (const auto number : request_numbers_in({0, slots_max})) {
+    auto& entry = requests_.at(number);
+    // A retry that has joined the request may have another body, and gets the usual refusal.
+    if (!entry.is_repeatable || entry.waiters.empty() || entry.waiters.front().is_retry) continue;
+    auto& request = taken.emplace_back(entry.envelope);
+    request.sink = std::move(entry.waiters.front().sink);
+    entry.waiters.erase(entry.waiters.begin());
+  }
+  return taken;
 }
 
 void request_table::refuse_all(const problem& why) {

@@ -54,6 +54,7 @@ struct pending_request {
   std::uint64_t after_batch = 0;  ///< the response may be sent once this batch is committed
   std::optional<result<answer>> outcome;
   std::vector<waiter> waiters;
+  bool is_repeatable = false;  ///< see `take_repeatable`; such a request keeps its body
   queue_shares::entry share;
 };
 
@@ -79,6 +80,10 @@ class request_table {
   /// Responds to all waiters of a request, which stays in the table until `erase`.
   void respond_to_waiters(pending_request& request, const result<answer>& outcome);
   void erase(std::uint64_t number);
+  /// Returns the requests that another leader can answer, and removes their first waiters: the
+  /// queries and keyed commands of this node, unless the body is large. Other nodes and outboxes
+  /// repeat their requests themselves.
+  std::vector<request_envelope> take_repeatable();
   /// Responds to all waiters and empties the table.
   void refuse_all(const problem& why);
   /// Responds to the waiting senders whose deadline has passed. Their requests stay in the table.

@@ -1,41 +1,60 @@
 #pragma once
-/// Notices that the disk of a node hangs, by the time for which its partitions have waited for the
-/// log writer. The time is counted in ticks, so a pause of the process does not look like a hanging
-/// disk. Only the controller actor calls `update`; any thread may call the other functions.
+/// Measures how long the log writer of a node takes to make appends durable, and notices that its
+/// disk hangs. The wait is counted in ticks, so a pause of the process does not look like a hanging
+/// disk. Only the peer router calls `tick` and `take_mean_sync_us`; any thread may call the rest.
 
 #include <atomic>
+#include <functional>
+#include <mutex>
+#include <optional>
 #include <string>
-#include <vector>
 
-#include "base/time.hpp"
+#include "base/ports.hpp"
+#include "storage/log_writer.hpp"
 
 namespace resalehub {
 
-class write_watch {
+class write_watch final : public log_writer {
  public:
-  /// From this wait on, the node is not ready and gives up its leaderships.
+  /// From this wait on, the node is not ready, whatever the disks of its peers do.
   static constexpr milliseconds hanging_after{3000};
   /// After this wait, the node ends its process.
   static constexpr milliseconds failed_after{60'000};
 
-  write_watch(std::string node_name, std::size_t partitions_max)
-      : node_name_(std::move(node_name)), waits_(partitions_max) {}
+  write_watch(const clock_port& clock, metric_list& metrics);
 
-  void set_wait(std::size_t partition, milliseconds time) {
-    waits_[partition].store(time, std::memory_order_relaxed);
-  }
-  /// Takes the longest wait of the first `partitions`, and logs the start and the end of a hang.
-  void update(std::size_t partitions);
+  /// Makes the writer to which `submit` passes the appends.
+  void start(const std::function<std::unique_ptr<log_writer>(durable_callback)>& make_writer,
+             durable_callback on_durable);
+  void stop() { writer_.reset(); }
+  void submit(log_append append) override;
+  /// Makes a sync without any change, unless one is running.
+  void probe();
 
-  bool is_hanging() const { return longest_wait_.load() >= hanging_after; }
-  bool has_failed() const { return longest_wait_.load() >= failed_after; }
-  /// Returns a text such as "n2: a write has waited 12 s".
-  std::string describe() const;
+  void tick(milliseconds length);
+  /// Returns nothing if no sync has ended since the last call.
+  std::optional<std::int64_t> take_mean_sync_us();
+  /// Returns for how long appends have been pending without one becoming durable.
+  milliseconds wait() const { return wait_; }
+  bool is_hanging() const { return wait() >= hanging_after; }
+  bool has_failed() const { return wait() >= failed_after; }
 
  private:
-  const std::string node_name_;
-  std::vector<std::atomic<milliseconds>> waits_;
-  std::atomic<milliseconds> longest_wait_;
+  void on_synced(std::size_t appends);
+
+  const clock_port& clock_;
+  labelled_durations metric_;
+  duration_histogram& durations_ = metric_.at({});
+  std::atomic<milliseconds> wait_{};
+  std::mutex mutex_;  ///< guards the next four members
+  std::size_t pending_ = 0;
+  std::int64_t sync_began_us_ = 0;
+  std::int64_t syncs_ = 0;
+  std::int64_t syncs_us_ = 0;
+  std::unique_ptr<log_writer> writer_;  // declared last, because its thread uses the other members
 };
+
+/// Returns a text such as "n2: a write has waited 12 s".
+std::string describe_write_wait(const std::string& node_name, milliseconds wait);
 
 }  // namespace resalehub

@@ -71,7 +71,8 @@ api_resource trouble_routes() {
           .routes = {{.at = {http_method::get, "/v1/admin/market/troubles"},
                       .summary = "Lists what fails now, and the changes of services that wait.",
                       .description = "A failure is listed once it has lasted for "
-                                     "`trouble.interval_ms`. Only administrators get its `detail`.",
+                                     "`trouble.interval_ms`, and a sick node after at most 5 s. Only "
+                                     "administrators get its `detail`.",
                       .caller = access::staff,
                       .handler = list_troubles,
                       .responses = {json_response_spec<trouble_list>()}}}};

@@ -52,7 +52,33 @@ task<cluster_status> read_cluster_status(request_context& context) {
   co_return status;
 }
 
+bool wants_local_view(const request_context& context) {
+  return context.query_parameters.integer_value("local") == 1;
+}
+
+/// Stands in for the controller's record, with this node's roster and the members of its replicas.
+task<cluster_state> read_cluster_locally(request_context& context) {
+  cluster_state out;
+  out.status = co_await read_cluster_status(context);
+  for (const auto& one : out.status.known.nodes)
+    out.record.nodes.push_back(
+        {.number = one.node,
+         .name = one.name,
+         .region = one.region,
+         .address = one.address,
+         .http = one.http,
+         .admin = one.admin,
+         .standing = enum_from_name<node_standing>(one.standing).value_or(node_standing::active)});
+  out.record.in_maintenance = out.status.known.in_maintenance;
+  for (placement::partition_number p = 0; p < out.status.replicas.size(); ++p)
+    out.record.partitions.push_back(
+        {.partition = p, .members = out.status.replicas[p].stored.members});
+  out.record.map = *context.services().ports.partitions.current();
+  co_return out;
+}
+
 task<result<cluster_state>> read_cluster(request_context& context) {
+  if (wants_local_view(context)) co_return co_await read_cluster_locally(context);
   auto request =
       context.make_request(controller_id(), request_mode::query, packed(controller::query{}));
   CO_TRY(record, unpack_answer<controller::view>(co_await context.send(std::move(request))));
@@ -117,7 +143,7 @@ node_summary summarize_node(const cluster_state& cluster, const controller::node
   std::uint64_t replicas = 0;
   for (const auto& known : cluster.record.partitions)
     replicas += has_replica(known.members, node.number);
-  return {
+  node_summary summary{
       .node = node.name,
       .state = std::string{name_of(node.standing)},
       .reachable = node.number == cluster.status.self ||
@@ -131,6 +157,10 @@ node_summary summarize_node(const cluster_state& cluster, const controller::node
       .role = std::string{name_of(node.profile.role)},
       .labels = node.profile.labels,
       .links = node.address};
+  if (const auto& resting = cluster.record.in_maintenance;
+      resting && std::ranges::count(*resting, node.number) > 0)
+    summary.in_maintenance = true;
+  return summary;
 }
 
 std::optional<std::string> home_of(const cluster_state& cluster, std::uint32_t partition) {
@@ -165,6 +195,8 @@ handler_result list_nodes(request_context& context) {
   std::vector<node_summary> nodes;
   for (const auto& node : cluster.record.nodes)
     if (node.standing != node_standing::removed) nodes.push_back(summarize_node(cluster, node));
+  if (wants_local_view(context))
+    for (auto& node : nodes) node.role = std::nullopt;  // a roster has no roles
   co_return json_response(200, nodes);
 }
 
@@ -191,14 +223,14 @@ handler_result read_cluster_load(request_context& context) {
 
 /// Sends the controller a command about the node that the path names, and answers with the node's
 /// new state.
-template <class Command>
+template <class Command, bool... Flags>
 handler_result send_node_command(request_context& context) {
   CO_TRY(before, co_await read_cluster(context));
   const auto* named = find_node(before, context.path_parameters.at(0));
   if (named == nullptr) co_return unknown_node_problem();
   const auto number = named->number;
   auto request = context.make_request(controller_id(), request_mode::command,
-                                      packed_as<controller::command>(Command{number}));
+                                      packed_as<controller::command>(Command{number, Flags...}));
   CO_TRY_VOID(co_await context.send(std::move(request)));
   CO_TRY(after, co_await read_cluster(context));
   for (const auto& node : after.record.nodes)
@@ -307,8 +339,24 @@ handler_result merge_partition(request_context& context) {
   return split_or_merge_partition(context, unused);
 }
 
+handler_result list_own_replicas(request_context& context) {
+  const auto status = co_await read_cluster_status(context);
+  const auto name = context.services().ports.cluster->health()->names.at(status.self);
+  std::vector<replica_summary> replicas;
+  for (std::uint32_t p = 0; p < status.replicas.size(); ++p)
+    if (has_replica(status.replicas[p].stored.members, status.self))
+      replicas.push_back({.partition = p,
+                          .node = name,
+                          .is_leader = status.leaders[p] == status.self,
+                          .index = status.replicas[p].applied,
+                          .behind = 0});
+  co_return json_response(200, replicas);
+}
+
 /// Does not read the controller, so it also works while partition 0 cannot commit.
 handler_result list_replicas(request_context& context) {
+  if (wants_local_view(context)) co_return co_await list_own_replicas(context);
+  const bool shows_snapshots = context.query_parameters.integer_value("snapshots") == 1;
   const auto& ports = context.services().ports;
   std::vector<request_envelope> requests;
   for (keys::partition_number p = 0; p < ports.partitions.count(); ++p)
@@ -321,13 +369,15 @@ handler_result list_replicas(request_context& context) {
     // While the leader cannot commit, every replica has all committed entries.
     auto longest = group.committed;
     for (const auto& log : group.logs) longest = std::max(longest, log.index);
-    for (const auto& log : group.logs)
-      if (view->names.contains(log.node))
-        replicas.push_back({.partition = p,
-                            .node = view->names.at(log.node),
-                            .is_leader = log.node == group.leader,
-                            .index = log.index,
-                            .behind = longest - log.index});
+    for (const auto& log : group.logs) {
+      if (!view->names.contains(log.node)) continue;
+      replicas.push_back({.partition = p,
+                          .node = view->names.at(log.node),
+                          .is_leader = log.node == group.leader,
+                          .index = log.index,
+                          .behind = longest - log.index});
+      if (shows_snapshots && log.snapshot_bytes) replicas.back().snapshot_bytes = *log.snapshot_bytes;
+    }
   }
   co_return json_response(200, replicas);
 }
@@ -428,6 +478,11 @@ handler_result serve_purge(request_context& context) {
 
 api_resource cluster_admin_routes() {
   using enum http_method;
+  const parameter_spec local{.name = "local",
+                        .kind = parameter_kind::integer,
+                        .description = "1: only what this node knows, which needs no majority. It "
+                                       "may be outdated, and lacks the replicas of others.",
+                        .high = 1};
   constexpr auto resizing_example = R"({
     "automatic": true, "phase": "settled", "partitions": 3, "workers": 3, "reason": "workers"
   })";
@@ -452,6 +507,7 @@ api_resource cluster_admin_routes() {
           admin_route({.at = {get, "/admin/nodes"},
                        .summary = "Lists the nodes of the cluster.",
                        .description = "`reachable` is what the node that you ask sees.",
+                       .parameters = {local},
                        .handler = list_nodes,
                        .responses = {json_response_spec<std::vector<node_summary>>()}}),
           admin_route({.at = {post, "/admin/nodes"},
@@ -479,6 +535,21 @@ api_resource cluster_admin_routes() {
                        .handler = send_node_command<controller::cancel_drain>,
                        .responses = {json_response_spec<node_summary>()},
                        .problems = {code::invalid_transition, code::gone}}),
+          admin_route({.at = {post, "/admin/nodes/{name}/maintenance"},
+                       .summary = "Takes the leaderships of a node away, until that is undone.",
+                       .description = "The node keeps its replicas, also while it is stopped. "
+                                      "`leaders` shows how many leaderships are left.",
+                       .handler = send_node_command<controller::set_maintenance, true>,
+                       .responses = {json_response_spec<node_summary>()},
+                       .problems = {code::invalid_transition, code::gone},
+                       .example_values = R"({"in_maintenance": true})",
+                       .since_format = 9}),
+          admin_route({.at = {del, "/admin/nodes/{name}/maintenance"},
+                       .summary = "Lets a node lead again.",
+                       .handler = send_node_command<controller::set_maintenance, false>,
+                       .responses = {json_response_spec<node_summary>()},
+                       .problems = {code::invalid_transition, code::gone},
+                       .since_format = 9}),
           admin_route({.at = {del, "/admin/nodes/{name}"},
                        .summary = "Removes a node from the cluster.",
                        .description = "Drain the node first. It cannot come back with its data.",
@@ -507,11 +578,18 @@ api_resource cluster_admin_routes() {
                .problems = {code::invalid_transition}}),
           admin_route({.at = {get, "/admin/partitions"},
                        .summary = "Lists the partitions with their leaders and replicas.",
+                       .parameters = {local},
                        .handler = list_partitions,
                        .responses = {json_response_spec<std::vector<partition_summary>>()},
                        .example_values = R"({"partition": 0, "replicas": ["n1", "n2", "n3"]})"}),
           admin_route({.at = {get, "/admin/replicas"},
                        .summary = "Lists how far the log of each replica is.",
+                       .parameters = {local,
+                                      {.name = "snapshots",
+                                       .kind = parameter_kind::integer,
+                                       .description = "1: a replica that is receiving a snapshot "
+                                                      "has `snapshot_bytes`.",
+                                       .high = 1}},
                        .handler = list_replicas,
                        .responses = {json_response_spec<std::vector<replica_summary>>()},
                        .example_values = R"({"partition": 0, "index": 4711, "behind": 0})",

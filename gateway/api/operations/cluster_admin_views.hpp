@@ -27,9 +27,10 @@ struct node_summary {
   std::optional<std::string> role = {};  ///< all, gateway or data
   std::optional<std::vector<std::string>> labels = {};
   std::optional<std::string> links = {};  ///< address at which other nodes join and connect
+  since_format<9, bool> in_maintenance = {};  ///< only ever true
 };
 RESALEHUB_DESCRIBE(node_summary, node, state, reachable, region, http, admin, leaders, replicas,
-                   role, labels, links)
+                   role, labels, links, in_maintenance)
 
 struct replica_summary {
   std::uint32_t partition;
@@ -37,8 +38,9 @@ struct replica_summary {
   bool is_leader;
   std::uint64_t index;   ///< of the last log entry that the leader knows the replica to have
   std::uint64_t behind;  ///< entries after that one in the leader's log
+  since_format<9, std::uint64_t> snapshot_bytes = {};  ///< received so far; only on request
 };
-RESALEHUB_DESCRIBE(replica_summary, partition, node, is_leader, index, behind)
+RESALEHUB_DESCRIBE(replica_summary, partition, node, is_leader, index, behind, snapshot_bytes)
 
 struct partition_summary {
   std::uint32_t partition;

@@ -3,6 +3,7 @@
 #include "actors/entity_kinds.hpp"
 #include "actors/runtime/host/live_faults.hpp"
 #include "actors/runtime/inspection/inspection.hpp"
+#include "gateway/api/operations/node_health.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
@@ -62,7 +63,44 @@ handler_result set_fault(request_context& context, const fault_body& body) {
   co_return co_await send_fault_to_partitions(context, packed(fault));
 }
 
+result<node_fault> parse_node_fault(const node_fault_body& body, const cluster_health& health,
+                                    node_number node) {
+  const bool cuts = body.kind == node_fault_kind::cut_link;
+  if (body.delay_ms && body.kind != node_fault_kind::slow_disk)
+    return invalid_field("/delay_ms", code::validation_failed, "belongs to the kind slow_disk");
+  if (body.peer && !cuts)
+    return invalid_field("/peer", code::validation_failed, "belongs to the kind cut_link");
+  node_fault fault{.duration_ms = milliseconds{body.duration_ms.value_or(30'000).value}};
+  if (body.kind == node_fault_kind::slow_disk)
+    fault.sync_delay_ms = milliseconds{body.delay_ms.value_or(500).value};
+  for (const auto& [number, name] : health.names)
+    if (body.peer && body.peer->value == name && number != node) fault.peer = number;
+  if (cuts && fault.peer == 0)
+    return invalid_field("/peer", code::validation_failed, "must be the name of another node");
+  return fault;
+}
+
+handler_result set_node_fault(request_context& context, const node_fault_body& body) {
+  CO_TRY_VOID(require_faults(context));
+  auto& cluster = *context.services().ports.cluster;
+  const auto health = cluster.health();
+  const auto named = std::ranges::find(health->names, context.path_parameters.at(0),
+                                       [](const auto& one) { return one.second; });
+  if (named == health->names.end())
+    co_return problem{code::not_found, "The cluster has no node with this name."};
+  CO_TRY(fault, parse_node_fault(body, *health, named->first));
+  if (health->has_lost(named->first))
+    co_return problem{code::invalid_transition,
+                      "This node cannot reach " + named->second + ". Ask another node."};
+  cluster.inject_fault(named->first, fault);
+  co_return json_response(202, empty_body{});
+}
+
 handler_result end_fault(request_context& context) {
+  const auto& ports = context.services().ports;
+  // A node of an older version would count the message as malformed.
+  if (!require_faults(context) && has_format<9>(ports.entities.cluster_format()))
+    ports.cluster->inject_fault(ports.cluster->health()->self, {.is_for_all = true});
   return send_fault_to_partitions(context, packed(live_fault{}));
 }
 
@@ -94,7 +132,7 @@ handler_result kill_actor(request_context& context) {
 route fault_route(route row) {
   if (row.responses.empty()) row.responses = {json_response_spec<fault_status>()};
   row.problems = {code::invalid_transition};
-  row.since_format = 8;
+  if (row.since_format == 0) row.since_format = 8;
   return admin_route(std::move(row));
 }
 
@@ -104,8 +142,9 @@ api_resource fault_routes() {
   using enum http_method;
   return {
       .name = "Faults",
-      .description = "Faults for the actors of a sandbox. They need the option `admin.faults`.",
-      .path_parameters = {{"id", "The id of the entity."}},
+      .description = "Faults for the actors, disks and links of a sandbox. They need the option "
+                     "`admin.faults`.",
+      .path_parameters = {{"id", "The id of the entity."}, {"name", "The name of the node."}},
       .example_values = R"({
         "message": "balance.book", "delay_ms": 5000, "times": 1, "duration_ms": 60000,
         "is_enabled": true, "hits": 0, "left_ms": 60000,
@@ -123,8 +162,19 @@ api_resource fault_routes() {
                    "for at most `duration_ms` (a minute). The fault replaces the previous one.",
                .handler = with_body<set_fault>}),
           fault_route({.at = {del, "/admin/fault"},
-                       .summary = "Ends the fault, and releases the delayed commands.",
+                       .summary = "Ends all faults, and releases the delayed commands.",
                        .handler = end_fault}),
+          fault_route(
+              {.at = {put, "/admin/nodes/{name}/fault"},
+               .summary = "Slows or hangs the disk of a node, or cuts its link to a peer.",
+               .description =
+                   "`slow_disk` adds `delay_ms` (500) to each sync. The fault replaces the node's "
+                   "previous one, and lasts for `duration_ms` (30 s). A node whose disk hangs for "
+                   "60 s ends its process. `GET /admin/health` shows the effect.",
+               .handler = with_body<set_node_fault>,
+               .responses = {json_response_spec<empty_body>(202, "The fault begins.")},
+               .example_values = R"({"kind": "slow_disk", "delay_ms": 500, "peer": null})",
+               .since_format = 9}),
           fault_route({.at = {post, "/admin/entities/{id}/kill"},
                        .summary = "Kills the actor of an entity, and loads the entity again.",
                        .handler = kill_actor,

@@ -3,6 +3,7 @@
 namespace resalehub {
 
 RESALEHUB_RESOURCES(operations, backup_routes, cluster_admin_routes, documentation_routes,
-                    fault_routes, machine_setup_routes, monitoring_routes, shop_error_routes)
+                    fault_routes, machine_setup_routes, monitoring_routes, node_health_routes,
+                    shop_error_routes)
 
 }  // namespace resalehub

@@ -12,12 +12,20 @@ struct health_view {
 };
 RESALEHUB_DESCRIBE(health_view, status)
 
+struct readiness_view {
+  std::string status;
+  since_format<9, std::string> detail = {};
+};
+RESALEHUB_DESCRIBE(readiness_view, status, detail)
+
 handler_result read_health(request_context&) { co_return json_response(200, health_view{"ok"}); }
 
 handler_result read_readiness(request_context& context) {
   const auto& node = context.services().ports.node;
   if (!node.ready()) co_return problem{code::shard_unavailable, node.not_ready_reason()};
-  co_return json_response(200, health_view{"ready"});
+  readiness_view shown{.status = "ready"};
+  if (auto remark = node.ready_remark(); !remark.empty()) shown.detail = std::move(remark);
+  co_return json_response(200, shown);
 }
 
 handler_result read_recent_log(request_context&) {
@@ -54,13 +62,14 @@ api_resource monitoring_routes() {
            .summary = "Returns 200 while the node can serve requests.",
            .description =
                "A load balancer should send requests to this node only while this is 200. "
-               "Otherwise it is 503, and `detail` says why.",
+               "Otherwise it is 503, and `detail` says why. A ready node has a `detail` only if it is "
+               "in maintenance or cannot reach a running peer.",
            .caller = access::anonymous,
            .served_on = listener::both,
            .rate = rate_class::none,
            .handler = read_readiness,
-           .responses = {json_response_spec<health_view>()},
-           .example_values = R"({"status": "ready"})"},
+           .responses = {json_response_spec<readiness_view>()},
+           .example_values = R"({"status": "ready", "detail": "n1 cannot reach n3"})"},
           {.at = {get, "/metrics"},
            .summary = "Returns the metrics of the node in the Prometheus text format.",
            .caller = access::anonymous,

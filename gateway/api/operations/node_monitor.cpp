@@ -25,11 +25,18 @@ bool node_monitor::ready() const {
 std::string node_monitor::not_ready_reason() const {
   const auto* running = node_.load();
   if (running == nullptr || marked_not_ready_) return node_status::not_ready_reason();
-  if (auto outage = running->describe_outage(); !outage.empty()) return outage;
+  const auto outage = running->describe_outage();
   if (running->disk_space().level == disk_space_level::enough)
-    return node_status::not_ready_reason();
-  return "The disk of this node is nearly full: " +
+    return outage.empty() ? node_status::not_ready_reason() : outage;
+  return (outage.empty() ? "" : outage + " ") + "On its disk, " +
          std::to_string(running->disk_space().free_bytes) + " bytes are free.";
+}
+
+/// Strict clients of version 0.4.0 refuse a new field, but never got a 200 in these two states.
+std::string node_monitor::ready_remark() const {
+  const auto health = node_.load()->admin().health();
+  const auto& own = health->own();
+  return own.cause == ailment::maintenance || own.cause == ailment::missing_link ? own.sentence : "";
 }
 
 std::string node_monitor::metrics_text() const {

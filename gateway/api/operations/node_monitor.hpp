@@ -25,6 +25,7 @@ class node_monitor final : public node_status {
 
   bool ready() const override;
   std::string not_ready_reason() const override;
+  std::string ready_remark() const override;
   std::string metrics_text() const override;
   void count_request(std::string_view method, std::string_view route, int status,
                      std::int64_t took_us) override;
@@ -45,7 +46,7 @@ class node_monitor final : public node_status {
                                 {"route", "status"}};
   duration_histogram api_durations_;
   bool has_old_metric_names_ = false;
-  std::atomic<const node*> node_{nullptr};
+  std::atomic<node*> node_{nullptr};
   std::atomic<bool> marked_not_ready_{false};
 };
 

@@ -103,6 +103,14 @@ impl Group {
             *ticks += 1;
             *ticks < raft.election_timeout()
         });
+        self.tick_heartbeats();
+    }
+
+    pub fn tick_heartbeats(&mut self) {
+        if !self.is_leader() {
+            return;
+        }
+        let raft = &mut self.core.raft;
         self.quiet_ticks += 1;
         if self.quiet_ticks >= raft.heartbeat_timeout() {
             self.quiet_ticks = 0;

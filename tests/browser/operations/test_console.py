@@ -114,3 +114,22 @@ def test_operator_kills_an_actor_and_sees_it_recover(browse):
         button(page, "Kill the actor").click()
         expect(region(page, "Fault")).to_contain_text("A new actor answered at version 2")
         assert violations(page) == ""
+
+
+def test_operator_cuts_a_link_and_puts_a_node_into_maintenance(browse):
+    with Cluster(nodes=3, partitions=6, options={"admin.faults": True}) as cluster:
+        page = browse()
+        page.goto(f"http://{cluster[1].admin}/console")
+        first, drawing = region(page, "n1"), region(page, "Health").get_by_role("img")
+        first.get_by_text("Inject a fault").click()
+        button(first, "Cut the link to n3").click()
+        expect(first.get_by_text("n1 cannot reach n3")).to_be_visible(timeout=20_000)
+        expect(drawing).to_have_attribute("aria-label", re.compile("n[13] to n[13]: cut"))
+        assert not violations(page)
+        button(first, "End all faults").click()
+        expect(first.get_by_text("n1 recovers")).to_be_visible(timeout=20_000)
+
+        button(first, "Maintenance").click()
+        expect(first.get_by_text("n1 is in maintenance")).to_be_visible()
+        button(first, "End maintenance").click()
+        expect(button(first, "Maintenance")).to_be_visible()

@@ -505,7 +505,8 @@ TEST_CASE("golden bytes of controller events decode") {
        map_changed{{1, {{0, 32768}}, {{1, {1, 2}}}, slot_move{2, 0, 1, {16384, 32768}}}},
        restore_recorded{{{1000}, {2000}, "old", true}}, outages_recorded{{{{1000}, {2000}}}},
        resizing_changed{{true, placement::resizing_phase::moving, 3,
-                         placement::started_move{placement::move_reason::load, {1000}}}}});
+                         placement::started_move{placement::move_reason::load, {1000}}}},
+       maintenance_set{1, true}});
 }
 
 }  // namespace resalehub::controller

@@ -121,7 +121,7 @@ TEST_CASE("a drained node has no replicas; after undraining it is used again") {
 
 TEST_CASE("a node whose disk is full keeps its replicas, leads nothing and gets nothing new") {
   auto cluster = grown(64, 3);
-  cluster.nodes[2].disk_low = true;
+  cluster.nodes[2].cause = ailment::little_space;
   cluster.converge(2000);
   CHECK(cluster.leaders_on(3) == 0);
   CHECK(cluster.replicas_on(3) == 64);
@@ -129,22 +129,31 @@ TEST_CASE("a node whose disk is full keeps its replicas, leads nothing and gets 
   cluster.converge(2000);
   CHECK(cluster.leaders_on(3) == 0);
   CHECK(cluster.voters_min() == 3);
-  cluster.nodes[2].disk_low = false;
+  cluster.nodes[2].cause = ailment::none;
   cluster.converge(2000);
   is_even(cluster, 3);
 }
 
 TEST_CASE("a node that builds its search index keeps its replicas and leads nothing") {
   auto cluster = grown(16, 3);
-  cluster.nodes[2].indexing = true;
+  cluster.nodes[2].cause = ailment::indexing;
   cluster.converge(2000);
   CHECK(cluster.leaders_on(3) == 0);
   CHECK(cluster.replicas_on(3) == 16);
 }
 
+TEST_CASE("a node that joins over a slow link gets replicas, but leads nothing") {
+  auto cluster = grown(16, 3);
+  cluster.join();
+  cluster.nodes[3].cause = ailment::slow_link;
+  cluster.converge(2000);
+  CHECK(cluster.replicas_on(4) == 12);
+  CHECK(cluster.leaders_on(4) == 0);
+}
+
 TEST_CASE("leaders do not move when every disk is full") {
   auto cluster = grown(64, 3);
-  for (auto& node : cluster.nodes) node.disk_low = true;
+  for (auto& node : cluster.nodes) node.cause = ailment::little_space;
   const auto before = cluster.commands_issued;
   cluster.converge(2000);
   CHECK(cluster.commands_issued == before);

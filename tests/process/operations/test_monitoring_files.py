@@ -15,6 +15,8 @@ EMAIL_ATTEMPTS = 'resalehub_message_attempts_total{channel="email",outcome="%s"}
 USUAL_TRAFFIC = dict.fromkeys([EMAIL_ATTEMPTS % "accepted",
                                'resalehub_carrier_answers_total{call="label",outcome="accepted"}',
                                'resalehub_http_requests_total{status="200"}',
+                               "resalehub_log_sync_duration_seconds_count",
+                               'resalehub_peer_round_trip_seconds_count{peer="n2"}',
                                "resalehub_deliveries_total", "resalehub_reads_total"], "0+1000x60")
 LAST_BACKUP = "resalehub_backup_last_success_timestamp_seconds"
 # Further series that the test case of an alert needs. Time starts at 0.
@@ -24,6 +26,10 @@ CASES = {
     "NodeDown": ('up{job="resalehub"}', ONE, ZERO),
     "NodeNotReady": ("resalehub_ready", ONE, ZERO),
     "PeerUnreachable": ('resalehub_peer_up{peer="n2"}', ONE, ZERO),
+    "NodeSick": ('resalehub_node_unwell{cause="slow_disk"}', ZERO, ONE),
+    "SyncsSlow": ("resalehub_log_sync_duration_seconds_sum", "0+5x60", "0+200x60"),
+    "RoundTripsSlow": ('resalehub_peer_round_trip_seconds_sum{peer="n2"}', "0+280x60", "0+500x60"),
+    "ReplicasMissing": ("resalehub_replicas_missing", ZERO, ONE),
     "ClockWrong": ("resalehub_clock_wrong", ZERO, ONE),
     "ClockJumped": ("resalehub_clock_jump_held", ZERO, ONE),
     "BackupTooOld": (LAST_BACKUP, "0+60x60", ZERO),
@@ -94,4 +100,5 @@ def test_a_node_has_every_metric_that_the_files_use(market):
     served = re.findall(r"^(?:# TYPE )?(\w+)", market.operator().get("/metrics").body.decode(),
                         flags=re.M)
     used = re.findall(r"resalehub_\w+", ALERTS.read_text() + DASHBOARD.read_text())
-    assert set(used) - set(served) == set()
+    # A single node has no series of peers, so only the histogram's own name is there.
+    assert {re.sub(r"_seconds_(sum|count)$", "_seconds", one) for one in used} - set(served) == set()

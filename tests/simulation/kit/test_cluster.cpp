@@ -202,6 +202,14 @@ void test_cluster::fill_disk(machine_number of, milliseconds time) {
   start_fault(fault_kind::full_disk, {of}, {}, time);
 }
 
+void test_cluster::slow_disk(machine_number of, milliseconds delay, milliseconds time) {
+  start_fault(fault_kind::slow_disk, {of}, {}, time, delay.count());
+}
+
+void test_cluster::hang_disk(machine_number of, milliseconds time) {
+  start_fault(fault_kind::stalled_disk, {of}, {}, time);
+}
+
 // -- faults of clocks -----------------------------------------------------------------------------
 
 void test_cluster::move_clock(machine_number of, milliseconds by) {
@@ -225,9 +233,13 @@ void test_cluster::correct_clock(machine_number of) { cluster_->at(of).clock->co
 // -- faults of machines and the network -----------------------------------------------------------
 
 void test_cluster::start_fault(fault_kind kind, machine_set some, machine_set others,
-                               milliseconds time) {
+                               milliseconds time, std::int64_t strength) {
   start_cluster();
-  const fault one{.kind = kind, .machines = some, .others = others, .duration_ms = time.count()};
+  const fault one{.kind = kind,
+                  .machines = some,
+                  .others = others,
+                  .duration_ms = time.count(),
+                  .strength = strength};
   interposer_.record(to_text(one));
   cluster_->schedule_faults({one});
   cluster_->run_for(microsecond_ns);
@@ -267,6 +279,19 @@ void test_cluster::replace_machine(machine_number which) {
 
 void test_cluster::disconnect(machine_set some, machine_set others, milliseconds time) {
   start_fault(fault_kind::partition, some, others, time);
+}
+
+void test_cluster::slow_links(machine_set some, machine_set others, milliseconds round_trip,
+                              milliseconds time) {
+  start_fault(fault_kind::delay_spike, some, others, time, round_trip.count() * 1000 / 2);
+}
+
+void test_cluster::flap_links(machine_set some, machine_set others, milliseconds time) {
+  start_fault(fault_kind::flapping_link, some, others, time, 2000);
+}
+
+void test_cluster::stutter_machine(machine_number which, milliseconds time) {
+  start_fault(fault_kind::stutter, {which}, {}, time, 90);
 }
 
 void test_cluster::pass_days(int days, machine_set down) {
@@ -314,6 +339,12 @@ void test_cluster::drain_machine(machine_number which) {
   const controller::drain command{cluster_->at(which).persisted.node};
   const auto response = execute(controller_id(), controller::command{command});
   if (!response) fail("a drain is refused: " + response.problem().detail);
+}
+
+node_vitals test_cluster::health_of(machine_number which) {
+  start_cluster();
+  if (!cluster_->is_up(which)) fail(machine_text(which) + " does not run");
+  return cluster_->at(which).running->actors().health()->own();
 }
 
 /// Asks all replicas for a report, and believes those leaders that reach a majority of their

@@ -127,6 +127,10 @@ class test_cluster {
   void fail_disk(machine_number of, storage_step step, int nth = 1);
   void stall_disk(machine_number of, storage_step step, disk_stall how);
   void fill_disk(machine_number of, milliseconds time);
+  /// Each sync of the log takes `delay` longer.
+  void slow_disk(machine_number of, milliseconds delay, milliseconds time);
+  /// No read or write finishes, from now on.
+  void hang_disk(machine_number of, milliseconds time);
 
   // -- faults of clocks ---------------------------------------------------------------------------
   void move_clock(machine_number of, milliseconds by);
@@ -147,6 +151,14 @@ class test_cluster {
   void replace_machine(machine_number which);
   /// No messages pass between the two sets of machines, in either direction.
   void disconnect(machine_set some, machine_set others, milliseconds time);
+  void cut_link(machine_number one, machine_number other, milliseconds time) {
+    disconnect({one}, {other}, time);
+  }
+  void slow_links(machine_set some, machine_set others, milliseconds round_trip, milliseconds time);
+  /// The links are silent for 2 s in every 5.
+  void flap_links(machine_set some, machine_set others, milliseconds time);
+  /// The process is suspended for 90 ms in every 100.
+  void stutter_machine(machine_number which, milliseconds time);
   /// Stops the machines in `down`, advances all clocks by `days`, and restarts those machines.
   void pass_days(int days, machine_set down = {});
   /// Takes a backup of all that is committed. It serves the next restore only.
@@ -164,6 +176,8 @@ class test_cluster {
   void add_machine(machine_number which);
   /// Orders the cluster to move all replicas away from the machine.
   void drain_machine(machine_number which);
+  /// Returns the state of the machine's node, with its reason.
+  node_vitals health_of(machine_number which);
   std::vector<partition_status> partitions();
   keys::partition_number partition_of(const entity_id& who) const;
   machine_number leader_of(const entity_id& who);
@@ -189,7 +203,8 @@ class test_cluster {
  private:
   pending_response send_packed(const entity_id& to, request_mode mode, std::string body,
                                const request_options& how);
-  void start_fault(fault_kind kind, machine_set some, machine_set others, milliseconds time);
+  void start_fault(fault_kind kind, machine_set some, machine_set others, milliseconds time,
+                   std::int64_t strength = 0);
   void check_invariants() const;
   std::size_t add_fault(const actor_fault& fault);
 

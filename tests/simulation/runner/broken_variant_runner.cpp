@@ -80,6 +80,11 @@ bool needs_splits(bug which) {
          which == bug::moved_slots_unchecked || which == bug::moved_slots_counted_again;
 }
 
+bool needs_lasting_faults(bug which) {
+  return which == bug::hanging_disk_ignored || which == bug::slow_disk_ignored ||
+         which == bug::cut_link_ignored;
+}
+
 /// Returns the workloads that expose a variant, or none if those of the seeds do so soon enough.
 std::vector<std::string> workloads_for(bug which) {
   using enum bug;
@@ -140,6 +145,10 @@ class variant_runner {
     if (needs_splits(row.which))
       what.options = [](std::uint64_t seed) {
         return with_splits(linked_scenario().options(seed));
+      };
+    if (needs_lasting_faults(row.which))
+      what.options = [](std::uint64_t seed) {
+        return with_lasting_faults(linked_scenario().options(seed));
       };
     const auto workloads = plan_.workloads.empty() ? workloads_for(row.which) : plan_.workloads;
     for (std::uint64_t tried = 1; tried <= plan_.seeds; ++tried) {

@@ -21,6 +21,7 @@ struct arguments {
   std::string variants;
   bool has_splits = false;
   bool has_resizing = false;
+  bool has_lasting_faults = false;
 };
 
 arguments parse_arguments(int count, char** values) {
@@ -41,6 +42,8 @@ arguments parse_arguments(int count, char** values) {
   program.add_flag("--splits", out.has_splits, "split and merge partitions in every run");
   program.add_flag("--resizing", out.has_resizing,
                    "let the controller split and merge in every run");
+  program.add_flag("--lasting", out.has_lasting_faults,
+                   "heal only a majority, which must then work at its normal speed");
   const auto everything = [&](std::int64_t) { out.how_much = detail::trace; };
   program.add_flag_function("--trace", everything, "with --seed: print each event of the run");
   program
@@ -86,6 +89,10 @@ int main(int count, char** values) {
     what.options = [](auto seed) { return with_resizing(linked_scenario().options(seed)); };
     auto& chosen = given.plan.workloads;
     if (!chosen.empty()) chosen.insert(chosen.end(), {"splits", "resizing"});
+  }
+  if (given.has_lasting_faults) {
+    what.options = [](auto seed) { return with_lasting_faults(linked_scenario().options(seed)); };
+    if (!given.plan.workloads.empty()) given.plan.workloads.emplace_back("lasting");
   }
   if (!given.variants.empty() && !given.seed)
     return run_broken_variants(what, given.variants, given.plan);

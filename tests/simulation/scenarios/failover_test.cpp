@@ -84,7 +84,7 @@ TEST_CASE("a leader whose disk hangs steps down, and leads nothing until the dis
 
   CAPTURE(seed);
   CHECK(bank.execute(anna, command{deposit{1}}, {.machine = sick % 3 + 1}).value().version == 2);
-  CHECK(cluster.time().now() - began < 5 * second_ns);
+  CHECK(cluster.time().now() - began < 3 * second_ns);
   cluster.run_until(began + 12'500 * millisecond_ns);
   CHECK(node.metrics().leaderships.load() == 0);
   CHECK_FALSE(node.ready());
@@ -106,8 +106,8 @@ TEST_CASE("a leader that waits for a read hands over when a write of another par
   cluster.at(bank.leader_of(anna)).stalled_until = began + 20 * second_ns;
   REQUIRE(bank.execute(elsewhere, command{deposit{1}}));
   CHECK(bank.execute(anna, command{deposit{1}}));
-  CHECK(cluster.time().now() - began > 3 * second_ns);
-  CHECK(cluster.time().now() - began < 5 * second_ns);
+  CHECK(cluster.time().now() - began > 1900 * millisecond_ns);
+  CHECK(cluster.time().now() - began < 3 * second_ns);
 }
 
 TEST_CASE("all leaders stay while most disks hang") {

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { call, Conflict, pollMs, useAdmin, useCommand } from './admin';
+import { Links, NodeFaults, useHealth, type Health } from './health';
 import { Load } from './load';
 import { Slots, type Partition } from './partitions';
 import { Alert } from './parts';
@@ -18,6 +19,7 @@ interface ClusterNode {
   links: string;
   leaders: number;
   replicas: number;
+  in_maintenance?: true;
 }
 interface JoinToken {
   token: string;
@@ -37,7 +39,24 @@ function roleOf(node: string, { leader, replicas, learners }: Partition): (typeo
   return learners.includes(node) ? 'learner' : 'absent';
 }
 
-function NodeCard({ node, partitions }: { node: ClusterNode; partitions: Partition[] }) {
+interface NodeProps {
+  node: ClusterNode;
+  nodes: ClusterNode[];
+  partitions: Partition[];
+  health: Health | undefined;
+}
+
+function drainQuestion({ node, nodes, partitions }: NodeProps) {
+  const left = nodes.filter((one) => one !== node && one.state === 'active' && one.role !== 'gateway').length;
+  const replicas = Math.max(0, ...partitions.map((one) => one.replicas.length));
+  const warning =
+    ` No other node can take them, so each partition keeps only ${left} of ${replicas} replicas.` +
+    ' For a reboot or a repair, choose Maintenance instead.';
+  return `Move all replicas off ${node.node}?${left < replicas ? warning : ''}`;
+}
+
+function NodeCard(props: NodeProps) {
+  const { node, partitions, health } = props;
   const command = useCommand();
   const name = node.node;
   const path = `/admin/nodes/${name}`;
@@ -56,6 +75,7 @@ function NodeCard({ node, partitions }: { node: ClusterNode; partitions: Partiti
         <br />
         {node.replicas} replicas, {node.leaders} leading
       </p>
+      {health?.sentence && <p className="node-health">{health.sentence}</p>}
       <div className="partition-map">
         {partitions.map((one) => {
           const role = roleOf(name, one);
@@ -78,11 +98,17 @@ function NodeCard({ node, partitions }: { node: ClusterNode; partitions: Partiti
       </div>
       <div className="spread">
         {node.state === 'active' ? (
-          <Button onPress={runIfConfirmed(`Move all replicas off ${name}?`, [`${path}/drain`, 'POST', {}])}>
-            Drain
-          </Button>
+          <Button onPress={runIfConfirmed(drainQuestion(props), [`${path}/drain`, 'POST', {}])}>Drain</Button>
         ) : (
           <Button onPress={() => command.run([`${path}/keep`, 'POST', {}])}>Keep</Button>
+        )}
+        {node.in_maintenance ? (
+          <Button onPress={() => command.run([`${path}/maintenance`, 'DELETE'])}>End maintenance</Button>
+        ) : (
+          node.state === 'active' &&
+          props.nodes.length > 1 && (
+            <Button onPress={() => command.run([`${path}/maintenance`, 'POST', {}])}>Maintenance</Button>
+          )
         )}
         {node.state === 'draining' && node.replicas === 0 && (
           <Button onPress={runIfConfirmed(`Remove ${name}? It cannot come back with its data.`, [path, 'DELETE'])}>
@@ -91,6 +117,7 @@ function NodeCard({ node, partitions }: { node: ClusterNode; partitions: Partiti
         )}
       </div>
       <Alert error={command.error} />
+      {health && <NodeFaults health={health} />}
     </section>
   );
 }
@@ -152,6 +179,7 @@ export function Cluster() {
   });
   const nodes = useAdmin<ClusterNode[]>('/admin/nodes', pollMs);
   const { data: partitions = [], error } = useAdmin<Partition[]>('/admin/partitions', pollMs);
+  const health = useHealth();
   const byName = [...(nodes.data ?? [])].sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
   const failure = nodes.error ?? error;
   return (
@@ -181,9 +209,16 @@ export function Cluster() {
       </div>
       <div className="panels">
         {byName.map((node) => (
-          <NodeCard key={node.node} node={node} partitions={partitions} />
+          <NodeCard
+            key={node.node}
+            node={node}
+            nodes={byName}
+            partitions={partitions}
+            health={health.find((one) => one.node === node.node)}
+          />
         ))}
       </div>
+      <Links nodes={health} />
       <Slots partitions={partitions} />
       <Load nodes={byName.map((one) => one.node)} />
     </>

@@ -29,6 +29,14 @@ impl Group {
         }
     }
 
+    /// Does what raft-rs does with a leader that has lost its majority.
+    pub fn step_down(&mut self) {
+        if self.is_leader() {
+            let term = self.term();
+            self.core.raft.become_follower(term, raft::INVALID_ID);
+        }
+    }
+
     pub fn is_transferring_leadership(&self) -> bool {
         self.is_leader() && self.core.raft.lead_transferee.is_some()
     }

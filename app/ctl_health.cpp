@@ -1,0 +1,114 @@
+#include "app/ctl_health.hpp"
+
+#include <algorithm>
+#include <cstdio>
+
+#include "app/console.hpp"
+#include "base/encoding/json.hpp"
+
+namespace resalehub {
+namespace {
+
+constexpr milliseconds handover_poll_interval{100};
+constexpr int handover_polls_max = 300;
+
+std::string format_duration(std::optional<std::int64_t> duration_us) {
+  if (!duration_us) return "unknown";
+  char text[32];
+  std::snprintf(text, sizeof text, *duration_us < 10'000 ? "%.1f" : "%.0f",
+                static_cast<double>(*duration_us) / 1000);
+  return text;
+}
+
+std::string format_round_trips(const node_health& node) {
+  std::string text;
+  for (const auto& link : node.links)
+    text += (text.empty() ? "" : ",") + link.to + "=" +
+            (link.state == "missing_link" ? "cut" : format_duration(link.round_trip_us));
+  return text.empty() ? "none" : text;
+}
+
+}  // namespace
+
+std::map<std::string, std::string> read_health_sentences(admin_client& cluster) {
+  std::map<std::string, std::string> sentences;
+  if (const auto nodes = cluster.health())
+    for (const auto& one : nodes->value) sentences[one.node] = one.sentence.value_or(one.state);
+  return sentences;
+}
+
+std::string describe_node_faults(admin_client& cluster) {
+  std::string lines;
+  if (const auto nodes = cluster.health())
+    for (const auto& one : nodes->value)
+      if (one.fault) lines += one.node + ": " + *one.fault + "\n";
+  return lines;
+}
+
+std::optional<std::string> find_drain_warning(admin_client& cluster, const std::string& name) {
+  const auto nodes = cluster.nodes();
+  const auto partitions = cluster.partitions();
+  if (!nodes || !partitions) return std::nullopt;
+  const auto left = static_cast<std::size_t>(
+      std::ranges::count_if(nodes->value, [&](const node_summary& one) {
+        return one.node != name && one.state == "active" && one.role != "gateway";
+      }));
+  std::size_t replicas = 0;
+  for (const auto& one : partitions->value) replicas = std::max(replicas, one.replicas.size());
+  if (left == 0 || left >= replicas) return std::nullopt;
+  return "No other node can take the replicas of " + name + ", so each partition keeps only " +
+         std::to_string(left) + " of " + std::to_string(replicas) +
+         (left < 3 ? ", and the loss of one more node stops the market" : "") +
+         ". For a reboot or a repair, undo the drain with `resalehub ctl keep " + name +
+         "`, and run `resalehub ctl maintenance " + name + "`.";
+}
+
+int run_ctl_health(const ctl_options& options, admin_client& cluster) {
+  const auto nodes = cluster.health();
+  if (!nodes) return print_error(nodes.problem().detail, exit_refused);
+  if (options.json) return print(nodes->json);
+  std::vector<text_row> rows;
+  for (const auto& one : nodes->value)
+    rows.push_back({one.node, one.state, format_duration(one.sync_us), format_round_trips(one),
+                    one.sentence.value_or("none")});
+  return print(format_table({"NODE", "STATE", "SYNC_MS", "ROUND_TRIPS_MS", "REASON"}, rows));
+}
+
+int run_ctl_maintenance(const ctl_options& options, admin_client& cluster, stop_signals& signals) {
+  const auto& name = options.name;
+  const auto changed = cluster.set_maintenance(name, !options.off);
+  if (!changed) return print_error(changed.problem().detail, exit_refused);
+  if (options.off) return print(options.json ? changed->json : name + " may lead again");
+  for (int polls = 0; polls < handover_polls_max; ++polls) {
+    if (const auto nodes = cluster.nodes()) {
+      const auto node = std::ranges::find(nodes->value, name, &node_summary::node);
+      if (node != nodes->value.end() && node->leaders == 0)
+        return print(options.json ? to_json(*node)
+                                  : name + " leads nothing, and keeps its replicas. To undo this, " +
+                                        "run: resalehub ctl maintenance " + name + " --off");
+    }
+    if (!signals.pause(handover_poll_interval)) break;
+  }
+  return print_error(name + " is in maintenance, but still leads partitions that no well node " +
+                         "can take over: see resalehub ctl health",
+                     exit_refused);
+}
+
+int run_ctl_node_fault(const ctl_options& options, admin_client& cluster) {
+  node_fault_body fault{.kind = node_fault_kind::hang_disk,
+                        .duration_ms = options.node_fault_seconds * 1000};
+  if (options.fault_delay_ms > 0) {
+    fault.kind = node_fault_kind::slow_disk;
+    fault.delay_ms = options.fault_delay_ms;
+  } else if (!options.fault_peer.empty()) {
+    fault.kind = node_fault_kind::cut_link;
+    fault.peer = {options.fault_peer};
+  }
+  if (const auto injected = cluster.inject_node_fault(options.name, fault); !injected)
+    return print_error(injected.problem().detail, exit_refused);
+  return print(options.json ? to_json(fault)
+                            : "the fault ends in " + std::to_string(options.node_fault_seconds) +
+                                  " s; to watch the cluster, run: resalehub ctl nodes");
+}
+
+}  // namespace resalehub

@@ -1,0 +1,22 @@
+#pragma once
+/// The commands of `resalehub ctl` that concern the health of nodes: `health`, `maintenance`, and
+/// the faults of disks and links. Functions that return an int print their result and return the
+/// exit code.
+
+#include "app/admin_client.hpp"
+#include "app/ctl_command.hpp"
+
+namespace resalehub {
+
+/// Returns "well", or the sentence, for the name of each node. It is empty for an older version.
+std::map<std::string, std::string> read_health_sentences(admin_client& cluster);
+/// Returns a line for each node with an injected fault.
+std::string describe_node_faults(admin_client& cluster);
+/// Returns a sentence if the drain of this node leaves the partitions fewer replicas than they have.
+std::optional<std::string> find_drain_warning(admin_client& cluster, const std::string& name);
+
+int run_ctl_health(const ctl_options& options, admin_client& cluster);
+int run_ctl_maintenance(const ctl_options& options, admin_client& cluster, stop_signals& signals);
+int run_ctl_node_fault(const ctl_options& options, admin_client& cluster);
+
+}  // namespace resalehub
