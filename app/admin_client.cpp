@@ -107,7 +107,8 @@ result<parsed_json<std::vector<node_summary>>> admin_client::nodes(const std::st
   return fetch<std::vector<node_summary>>({"GET", "/admin/nodes" + query, ""});
 }
 
-result<parsed_json<std::vector<partition_summary>>> admin_client::partitions(const std::string& query) {
+result<parsed_json<std::vector<partition_summary>>> admin_client::partitions(
+    const std::string& query) {
   return fetch<std::vector<partition_summary>>({"GET", "/admin/partitions" + query, ""});
 }
 

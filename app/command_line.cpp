@@ -388,8 +388,7 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
   resizing->add_flag("--on", set.on, "Let the cluster split and merge them from now on.")
       ->excludes(resizing->add_flag("--off", set.off, "Keep the partitions as they are."));
   auto* top = add("top", "Show every second what the nodes are doing.", ctl_action::top);
-  add_fault_commands(*ctl.add_subcommand("fault", "Inject a fault into a sandbox."),
-                     set);
+  add_fault_commands(*ctl.add_subcommand("fault", "Inject a fault into a sandbox."), set);
   auto* index = ctl.add_subcommand("index", "Check the search index.");
   index->require_subcommand(1)->fallthrough();
   index->add_subcommand("verify", "Compare the search index of each node with its listings.")

@@ -46,12 +46,13 @@ std::string format_nodes(const std::vector<node_summary>& nodes,
                          const std::map<std::string, std::string>& health) {
   std::vector<text_row> rows;
   for (const auto& node : nodes)
-    rows.push_back(
-        {node.node, node.state, node.reachable ? "yes" : "no",
-         node.region.empty() ? "none" : node.region, node.http.empty() ? "none" : node.http,
-         node.admin, std::to_string(node.leaders), std::to_string(node.replicas),
-         node.role.value_or("unknown"), join_names(node.labels.value_or(std::vector<std::string>{})),
-         health.contains(node.node) && node.state != "removed" ? health.at(node.node) : "unknown"});
+    rows.push_back({node.node, node.state, node.reachable ? "yes" : "no",
+                    node.region.empty() ? "none" : node.region,
+                    node.http.empty() ? "none" : node.http, node.admin,
+                    std::to_string(node.leaders), std::to_string(node.replicas),
+                    node.role.value_or("unknown"),
+                    join_names(node.labels.value_or(std::vector<std::string>{})),
+                    health.contains(node.node) ? health.at(node.node) : "unknown"});
   return format_table({"NODE", "STATE", "REACHABLE", "REGION", "HTTP", "ADMIN", "LEADERS",
                        "REPLICAS", "ROLE", "LABELS", "HEALTH"},
                       rows);
@@ -176,7 +177,7 @@ class ctl_command {
   int drain_node();
   int wait_for_drain();
   int transfer_leader();
-  int wait_for_new_leader();
+  int wait_for_new_leader(const std::string& advice);
   int wait_for_move(const result<parsed_json<move_summary>>& started);
   int show_or_switch_resizing();
   int purge_nodes();
@@ -190,8 +191,8 @@ class ctl_command {
   int run_top();
   std::vector<top_row> sample_node_metrics(const std::vector<node_summary>& nodes);
 
-  /// Prints the table of a list. If the cluster cannot answer, it prints the error, and the table of
-  /// what one node knows. `read` takes the query of the route.
+  /// Prints the table of a list. If the cluster cannot answer, it prints the error, and the table
+  /// of what one node knows. `read` takes the query of the route.
   template <class Read, class Format>
   int print_list(Read read, Format format) const;
   int print_node(const result<parsed_json<node_summary>>& node);
@@ -250,7 +251,8 @@ int ctl_command::run() {
 
 int ctl_command::print_node(const result<parsed_json<node_summary>>& node) {
   if (!node) return print_refusal(node.problem().detail);
-  return print(options_.json ? node->json : format_nodes({node->value}, read_health_sentences(cluster_)));
+  // The node has not heard of the change yet, so its health would be outdated.
+  return print(options_.json ? node->json : format_nodes({node->value}, {}));
 }
 
 template <class Read, class Format>
@@ -313,9 +315,11 @@ int ctl_command::print_fault(const result<parsed_json<fault_status>>& status) co
   const auto state = left_ms > 0
                          ? "the fault ends in " + std::to_string((left_ms + 999) / 1000) + " s"
                          : "no fault is active";
-  const auto of_nodes = options_.action == ctl_action::show_fault ? describe_node_faults(cluster_) : "";
-  if (!of_nodes.empty() && !message) return print(of_nodes);
-  return print(of_nodes + state + "; hits of " + message.value_or("commands") + ": " + std::to_string(hits));
+  const auto of_nodes =
+      options_.action == ctl_action::show_fault ? describe_node_faults(cluster_) : "";
+  if (!of_nodes.empty() && left_ms == 0) return print(of_nodes);
+  return print(of_nodes + state + "; hits of " + message.value_or("commands") + ": " +
+               std::to_string(hits));
 }
 
 int ctl_command::list_regions() {
@@ -422,14 +426,14 @@ int ctl_command::wait_for_drain() {
 int ctl_command::transfer_leader() {
   const auto started = cluster_.start_leader_transfer(options_.partition, options_.name);
   if (!started) return print_refusal(started.problem().detail);
-  if (const auto health = read_health_sentences(cluster_)[options_.name];
-      health.starts_with(options_.name))
-    print_error(options_.name + " will hand the leadership on, because it is not well (" + health +
-                ")");
-  return wait_for_new_leader();
+  const auto health = read_health_sentences(cluster_)[options_.name];
+  if (!health.starts_with(options_.name)) return wait_for_new_leader("run the command again");
+  print_error(options_.name + " will hand the leadership on, because it is not well (" + health +
+              ")");
+  return wait_for_new_leader("see resalehub ctl health");
 }
 
-int ctl_command::wait_for_new_leader() {
+int ctl_command::wait_for_new_leader(const std::string& advice) {
   const auto partition = std::to_string(options_.partition);
   for (int polls = 0; polls <= transfer_polls_max; ++polls) {
     const auto partitions = cluster_.partitions();
@@ -441,8 +445,7 @@ int ctl_command::wait_for_new_leader() {
     }
     if (!signals_.pause(transfer_poll_interval)) break;
   }
-  return print_refusal(options_.name + " does not lead partition " + partition +
-                       " yet: run the command again");
+  return print_refusal(options_.name + " does not lead partition " + partition + " yet: " + advice);
 }
 
 int ctl_command::wait_for_move(const result<parsed_json<move_summary>>& started) {
@@ -632,6 +635,7 @@ int run_ctl(const ctl_options& options, const clock_port& clock, stop_signals& s
   admin_client_options client{.addresses = *std::move(addresses),
                               .token = options.token,
                               .tls = options.tls};
+  prefer_ready_node(client);
   if (options.action == ctl_action::verify || options.action == ctl_action::verify_index ||
       options.action == ctl_action::verify_audit_log)
     client.timeout = verify_timeout;

@@ -71,10 +71,10 @@ struct ctl_options {
   std::int64_t times = 0;   ///< `top` ends after so many tables; 0: no limit
   std::uint64_t as_of = 0;  ///< `inspect` shows the entity after this event; 0: now
   bool json = false;
-  bool history = false;  ///< `inspect` also prints the entity's events
-  bool open = false;     ///< `format` opens the gate
-  bool on = false;       ///< `resizing` turns automatic splits and merges on
-  bool off = false;      ///< also ends the maintenance of a node
+  bool history = false;          ///< `inspect` also prints the entity's events
+  bool open = false;             ///< `format` opens the gate
+  bool on = false;               ///< `resizing` turns automatic splits and merges on
+  bool off = false;              ///< also ends the maintenance of a node
   bool confirm = false;          ///< `restore` lets the market replace the original
   bool release = false;          ///< `restore` does not wait for the providers
   std::string refunded_payment;  ///< for `restore`, like the next one

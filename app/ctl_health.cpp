@@ -11,6 +11,8 @@ namespace {
 
 constexpr milliseconds handover_poll_interval{100};
 constexpr int handover_polls_max = 300;
+constexpr int quiet_polls = 20;
+constexpr milliseconds readiness_timeout{1000};
 
 std::string format_duration(std::optional<std::int64_t> duration_us) {
   if (!duration_us) return "unknown";
@@ -24,8 +26,27 @@ std::string format_round_trips(const node_health& node) {
   std::string text;
   for (const auto& link : node.links)
     text += (text.empty() ? "" : ",") + link.to + "=" +
-            (link.state == "missing_link" ? "cut" : format_duration(link.round_trip_us));
+            (link.state == "missing_link" ? "down" : format_duration(link.round_trip_us));
   return text.empty() ? "none" : text;
+}
+
+/// Warns if another node stores no changes, so that the market may need this one.
+void warn_before_stop(admin_client& cluster, const std::string& name) {
+  const auto nodes = cluster.health();
+  if (!nodes) return;
+  const std::set<std::string> tolerable{"well", "unknown", "recovering", "maintenance", "indexing"};
+  for (const auto& one : nodes->value)
+    if (one.node != name && !tolerable.contains(one.state))
+      print_error("Do not stop " + name + " yet: the market may need it, because " + one.node +
+                  " is not well (" + one.sentence.value_or(one.state) + ").");
+}
+
+std::string describe_injection(const ctl_options& options) {
+  const auto time = " for " + std::to_string(options.node_fault_seconds) + " s";
+  if (!options.fault_peer.empty()) return "the link to " + options.fault_peer + " is cut" + time;
+  if (options.fault_delay_ms > 0) return "the disk is slow" + time;
+  return "the disk hangs" + time +
+         (options.node_fault_seconds >= 60 ? ", but the node ends its process after 60 s" : "");
 }
 
 }  // namespace
@@ -49,8 +70,8 @@ std::optional<std::string> find_drain_warning(admin_client& cluster, const std::
   const auto nodes = cluster.nodes();
   const auto partitions = cluster.partitions();
   if (!nodes || !partitions) return std::nullopt;
-  const auto left = static_cast<std::size_t>(
-      std::ranges::count_if(nodes->value, [&](const node_summary& one) {
+  const auto left =
+      static_cast<std::size_t>(std::ranges::count_if(nodes->value, [&](const node_summary& one) {
         return one.node != name && one.state == "active" && one.role != "gateway";
       }));
   std::size_t replicas = 0;
@@ -63,10 +84,24 @@ std::optional<std::string> find_drain_warning(admin_client& cluster, const std::
          "`, and run `resalehub ctl maintenance " + name + "`.";
 }
 
+void prefer_ready_node(admin_client_options& client) {
+  if (client.addresses.size() < 2) return;
+  const auto ready = std::ranges::find_if(client.addresses, [&](const std::string& address) {
+    auto one = client;
+    one.addresses = {address};
+    one.timeout = readiness_timeout;
+    return admin_client{std::move(one)}.is_ready();
+  });
+  if (ready != client.addresses.end()) std::rotate(client.addresses.begin(), ready, ready + 1);
+}
+
 int run_ctl_health(const ctl_options& options, admin_client& cluster) {
   const auto nodes = cluster.health();
   if (!nodes) return print_error(nodes.problem().detail, exit_refused);
   if (options.json) return print(nodes->json);
+  if (2 * std::ranges::count(nodes->value, "unreachable", &node_health::state) >
+      std::ssize(nodes->value))
+    print_error("The asked node reaches no majority. If the others run, ask one with --admin.");
   std::vector<text_row> rows;
   for (const auto& one : nodes->value)
     rows.push_back({one.node, one.state, format_duration(one.sync_us), format_round_trips(one),
@@ -79,17 +114,21 @@ int run_ctl_maintenance(const ctl_options& options, admin_client& cluster, stop_
   const auto changed = cluster.set_maintenance(name, !options.off);
   if (!changed) return print_error(changed.problem().detail, exit_refused);
   if (options.off) return print(options.json ? changed->json : name + " may lead again");
+  warn_before_stop(cluster, name);
   for (int polls = 0; polls < handover_polls_max; ++polls) {
+    if (polls == quiet_polls && !options.json)
+      print("waiting up to 30 s until a well node takes the leaderships of " + name);
     if (const auto nodes = cluster.nodes()) {
       const auto node = std::ranges::find(nodes->value, name, &node_summary::node);
       if (node != nodes->value.end() && node->leaders == 0)
-        return print(options.json ? to_json(*node)
-                                  : name + " leads nothing, and keeps its replicas. To undo this, " +
-                                        "run: resalehub ctl maintenance " + name + " --off");
+        return print(options.json
+                         ? to_json(*node)
+                         : name + " leads nothing, and keeps its replicas. To undo this, " +
+                               "run: resalehub ctl maintenance " + name + " --off");
     }
     if (!signals.pause(handover_poll_interval)) break;
   }
-  return print_error(name + " is in maintenance, but still leads partitions that no well node " +
+  return print_error(name + " stays in maintenance, but still leads partitions that no well node " +
                          "can take over: see resalehub ctl health",
                      exit_refused);
 }
@@ -107,8 +146,8 @@ int run_ctl_node_fault(const ctl_options& options, admin_client& cluster) {
   if (const auto injected = cluster.inject_node_fault(options.name, fault); !injected)
     return print_error(injected.problem().detail, exit_refused);
   return print(options.json ? to_json(fault)
-                            : "the fault ends in " + std::to_string(options.node_fault_seconds) +
-                                  " s; to watch the cluster, run: resalehub ctl nodes");
+                            : options.name + ": " + describe_injection(options) +
+                                  ". To watch the cluster, run: resalehub ctl health");
 }
 
 }  // namespace resalehub

@@ -12,8 +12,12 @@ namespace resalehub {
 std::map<std::string, std::string> read_health_sentences(admin_client& cluster);
 /// Returns a line for each node with an injected fault.
 std::string describe_node_faults(admin_client& cluster);
-/// Returns a sentence if the drain of this node leaves the partitions fewer replicas than they have.
+/// Returns a sentence if the drain of this node leaves the partitions fewer replicas than they
+/// have.
 std::optional<std::string> find_drain_warning(admin_client& cluster, const std::string& name);
+
+/// Moves the first node that is ready to the front, because a sick one may know little, or hang.
+void prefer_ready_node(admin_client_options& client);
 
 int run_ctl_health(const ctl_options& options, admin_client& cluster);
 int run_ctl_maintenance(const ctl_options& options, admin_client& cluster, stop_signals& signals);

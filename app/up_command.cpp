@@ -45,8 +45,8 @@ std::string join_words(const std::vector<std::string>& words) {
   return line;
 }
 
-/// Returns the nodes that were not removed. A node that was down at its removal does not know of it,
-/// so the newest list of any node counts. An emptied folder joins again as a new node.
+/// Returns the nodes that were not removed. A node that was down at its removal does not know of
+/// it, so the newest list of any node counts. An emptied folder joins again as a new node.
 std::vector<local_node> without_removed(std::vector<local_node> nodes) {
   roster newest;
   for (const auto& node : nodes)

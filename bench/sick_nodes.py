@@ -279,7 +279,8 @@ def measure(count: int, fault: Fault) -> list[str]:
     during = [one for one in buyers.purchases if one.began_at >= sick_at]
     harmed_s = max((one.began_at + min(one.seconds, WORKING_S_MAX) - sick_at for one in during
                     if one.has_failed or one.seconds > WORKING_S_MAX), default=0)
-    complaints = [f"{at - sick_at:.1f} s: {text}" for at, text in sorted(buyers.complaints.values())]
+    complaints = [f"{at - sick_at:.1f} s: {text}"
+                  for at, text in sorted(buyers.complaints.values())]
     return [
         f"{harmed_s:.1f} s" if harmed_s < SICK_S - 5 else "never",
         f"{sum(one.has_failed for one in during)} of {len(during)}",

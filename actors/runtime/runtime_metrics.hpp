@@ -81,9 +81,9 @@ struct runtime_metrics {
                              "Partition snapshots that this node received."};
   counter snapshot_bytes{all, "resalehub_snapshot_sent_bytes_total",
                          "Rows of snapshots that other nodes have acknowledged to this one."};
-  gauge replicas_missing{
-      all, "resalehub_replicas_missing",
-      "Voting replicas that the partitions lack, or have on lost nodes. The controller counts them."};
+  gauge replicas_missing{all, "resalehub_replicas_missing",
+                         "Voting replicas that the partitions lack, or have on lost nodes. The "
+                         "controller counts them."};
   counter entry_losses{all, "resalehub_entry_losses_total",
                        "Heartbeats that showed that this node had lost acknowledged log entries."};
   gauge stalled_leaders{all, "resalehub_leaders_stalled",

@@ -1,8 +1,9 @@
 #pragma once
 /// Probes what can fail in a market, on a thread of its own, and reports the results to the entity
 /// `troubles`. Every node reports its disk, mails and deliveries; the leader of partition 0 probes
-/// the rest, and looks for sick nodes more often. No probe sends a mail or changes anything at a provider. The main thread creates the
-/// watch, and destroys it before the node stops; that waits for one running probe.
+/// the rest, and looks for sick nodes more often. No probe sends a mail or changes anything at a
+/// provider. The main thread creates the watch, and destroys it before the node stops; that waits
+/// for one running probe.
 
 #include <atomic>
 #include <functional>

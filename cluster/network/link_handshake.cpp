@@ -21,7 +21,8 @@ std::string refusal_text_for(link_fault fault) {
       return "The versions of the two nodes' programs are too far apart.";
     case link_fault::other_cluster: return "This node belongs to another cluster.";
     case link_fault::unknown_node:
-      return "The cluster has no node with that number: it was removed or has never joined.";
+      return "No node with that number is expected: it was removed, has not finished joining, or "
+             "`ctl fault` has cut this link.";
     case link_fault::wrong_name:
       return "The node's name differs from its certificate or from the cluster's record.";
     case link_fault::old_incarnation:

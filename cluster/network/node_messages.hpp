@@ -334,7 +334,8 @@ using node_message =
     std::variant<raft_message_batch, membership_query, membership_ended, remote_request,
                  remote_responses, remote_scan, remote_rows, leadership_announcement, remote_pushes,
                  snapshot_part, snapshot_acknowledgement, node_report, replica_command, roster,
-                 idle_announcement, cluster_replaced, replica_checksum, remote_requests, node_fault>;
+                 idle_announcement, cluster_replaced, replica_checksum, remote_requests,
+                 node_fault>;
 
 std::string encoded(const node_message& message);
 /// Returns nothing if the bytes are invalid or the message is of an unknown type.

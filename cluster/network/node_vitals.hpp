@@ -16,7 +16,7 @@ namespace resalehub {
 
 /// The reason why a node should lead nothing, and answer no searches for others. A node with
 /// several reasons has the last of them.
-BOOST_DEFINE_ENUM_CLASS(ailment, none, recovering, maintenance, draining, indexing, slow_link,
+BOOST_DEFINE_ENUM_CLASS(ailment, none, recovering, maintenance, indexing, draining, slow_link,
                         slow_disk, stalling, failing_link, missing_link, little_space, wrong_clock,
                         damaged_data, hanging_disk, stopping)
 
@@ -25,12 +25,13 @@ BOOST_DEFINE_ENUM_CLASS(ailment, none, recovering, maintenance, draining, indexi
 constexpr int harm_of(ailment cause) {
   if (cause == ailment::none) return 0;
   if (cause <= ailment::indexing) return 1;
-  if (cause <= ailment::stalling) return 2;
-  return cause <= ailment::little_space ? 3 : 4;
+  if (cause == ailment::draining) return 2;
+  if (cause <= ailment::stalling) return 3;
+  return cause <= ailment::little_space ? 4 : 5;
 }
 /// Returns true if somebody should look at the node's machine or network.
 constexpr bool is_sickness(ailment cause) {
-  return cause > ailment::indexing && cause != ailment::stopping;
+  return cause > ailment::draining && cause != ailment::stopping;
 }
 constexpr bool concerns_links(ailment cause) {
   return cause == ailment::slow_link || cause == ailment::failing_link ||

@@ -408,15 +408,15 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
     const bool is_gateway = node.profile.role == controller::node_role::gateway;
     const bool is_in_maintenance =
         record.in_maintenance && std::ranges::count(*record.in_maintenance, node.number) > 0;
-    view.nodes.push_back({.number = node.number,
-                          .region = node.region,
-                          .standing = is_gateway ? node_standing::draining : node.standing,
-                          .reachable = reported &&
-                                       silent_ms <= node_.options.unreachable_after.count() &&
-                                       !found->second.report.stopping,
-                          .dead = silent_ms > node_.options.replace_after.count() && !is_in_maintenance,
-                          .cause = reported ? ailment_in(found->second.report) : ailment::none,
-                          .labels = node.profile.labels});
+    view.nodes.push_back(
+        {.number = node.number,
+         .region = node.region,
+         .standing = is_gateway ? node_standing::draining : node.standing,
+         .reachable = reported && silent_ms <= node_.options.unreachable_after.count() &&
+                      !found->second.report.stopping,
+         .dead = silent_ms > node_.options.replace_after.count() && !is_in_maintenance,
+         .cause = reported ? ailment_in(found->second.report) : ailment::none,
+         .labels = node.profile.labels});
   }
   const auto reports = newest_report_by_partition();
   for (const auto& [partition, group] : reports) view.groups.push_back(group_view_of(*group));
@@ -441,7 +441,8 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
 }
 
 /// Reports are up to two rounds old. Moves that were planned on a mixture of old and new ones would
-/// undo each other without end. A full batch is far from the balance, so the next one need not wait.
+/// undo each other without end. A full batch is far from the balance, so the next one need not
+/// wait.
 void controller_actor::pace_leadership_moves(std::vector<placement::action>& actions) {
   const auto is_move = [](const placement::action& one) {
     return std::holds_alternative<placement::lead>(one.what);

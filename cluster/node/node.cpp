@@ -4,8 +4,8 @@
 #include <caf/actor_system_config.hpp>
 #include <caf/event_based_actor.hpp>
 #include <caf/send.hpp>
+#include <future>
 #include <list>
-#include <thread>
 #include <utility>
 
 #include "actors/runtime/actor_scheduler.hpp"
@@ -167,6 +167,7 @@ class real_node final : public node {
   void record_damage(const std::string& sentence) const;
   void update_disk_space_level();
   void on_roster(const roster& known);
+  void wait_for_injected_fault() const;
 
   node_options options_;
   node_ports ports_;
@@ -179,6 +180,8 @@ class real_node final : public node {
   roster known_;
   peer_addresses addresses_;
   std::atomic<bool> stopped_{false};
+  std::promise<void> stop_;
+  const std::shared_future<void> has_stopped_ = stop_.get_future();
   bool has_handed_over_ = false;  ///< the stop is an orderly one, not a failed start
   std::atomic<disk_space_level> disk_level_{disk_space_level::enough};
   std::atomic<std::uint64_t> free_bytes_{0};
@@ -453,10 +456,8 @@ node_actors_ports real_node::actor_ports() {
   ports.index_rules = ports_.index_rules;
   ports.external_ports = ports_.external_ports;
   ports.make_writer = [this](log_store& store, durable_callback durable) {
-    auto writer = make_log_writer(store, [this, &faults = actors_->shared_context().faults,
-                                          durable = std::move(durable)](auto appends) {
-      for (const auto at = ports_.clock->steady_now(); faults.delays_sync(at) && !stopped_;)
-        std::this_thread::sleep_for(fault_poll_interval);
+    auto writer = make_log_writer(store, [this, durable = std::move(durable)](auto appends) {
+      wait_for_injected_fault();
       durable(std::move(appends));
     });
     writer_ = writer.get();
@@ -488,6 +489,15 @@ node_actors_ports real_node::actor_ports() {
   ports.on_damaged = [this](const std::string& sentence) { record_damage(sentence); };
   ports.on_fatal_error = [](const std::string& sentence) { fail(sentence); };
   return ports;
+}
+
+/// Called by the log writer's thread after each sync.
+void real_node::wait_for_injected_fault() const {
+  const auto& faults = actors_->shared_context().faults;
+  const auto synced_at = ports_.clock->steady_now();
+  while (faults.delays_sync(synced_at) &&
+         has_stopped_.wait_for(fault_poll_interval) == std::future_status::timeout) {
+  }
 }
 
 /// Called by the peer router's actor with each new list of nodes.
@@ -597,6 +607,7 @@ void real_node::stop() {
     // An orderly stop would wait for the disk without a limit.
     if (const auto& writes = actors_->shared_context().writes; writes.is_hanging())
       handle_storage_failure(describe_write_wait(options_.name, writes.wait()));
+    stop_.set_value();
     tickers_.clear();
     caf::anon_send_exit(directory_writer_, caf::exit_reason::user_shutdown);
     actors_->stop();

@@ -206,8 +206,9 @@ std::string node_actors::describe_missing_leaders() const {
            "Check the network between it and " +
            missing + ".";
   return "Some partitions have no leader, and this node cannot reach " + missing +
-         ". Start those nodes, or list their new addresses in the option join. If a majority is "
-         "lost for good, stop this node and run `resalehub cluster recover`.";
+         ". Start those nodes, or list their new addresses in the option join. If they run, check "
+         "the network. If a majority is lost for good, stop this node and run `resalehub cluster "
+         "recover`.";
 }
 
 void node_actors::set_disk_space_level(disk_space_level now) {

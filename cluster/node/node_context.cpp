@@ -182,9 +182,11 @@ void node_context::publish_health(const cluster_health& now) {
 }
 
 milliseconds node_context::leader_wait() const {
-  const auto shortest = options.raft.election_ticks;
+  // Distant voters split their votes more often, and each attempt takes up to two timeouts.
+  constexpr int awaited_timeouts = 12;
+  const auto extra_ticks = std::max(pace.load().usual_ticks - options.raft.election_ticks, 0);
   if (!options.adapts_leader_wait) return options.leader_wait;
-  return options.leader_wait * std::max(pace.load().usual_ticks, shortest) / shortest;
+  return options.leader_wait + awaited_timeouts * extra_ticks * options.tick;
 }
 
 bool node_context::can_serve() const {

@@ -181,6 +181,8 @@ struct node_context {
   std::atomic<disk_space_level> disk_space{disk_space_level::enough};
   std::atomic<ailment> own_ailment{ailment::none};  ///< the same as in `health`
   std::atomic<bool> turns_clients_away{false};
+  /// A request has waited for a tick. It may hang in a read, so the disk should be probed.
+  std::atomic<bool> has_waiting_request{false};
   std::atomic<bool> is_stopping{false};
   std::atomic<election_pace> pace{};
   std::atomic<std::uint64_t> timers_fired{0};  ///< the ticks so far, with the skipped ones

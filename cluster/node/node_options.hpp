@@ -33,7 +33,7 @@ struct node_actors_options {
   // -- time ---------------------------------------------------------------------------------------
   milliseconds tick;
   raft_timing raft;
-  milliseconds leader_wait;        ///< how long a request waits for its partition's leader
+  milliseconds leader_wait;             ///< how long a request waits for its partition's leader
   bool adapts_election_timeout = true;  ///< see `election_pace`
   bool adapts_leader_wait = true;       ///< it grows with the election timeout
   milliseconds unreachable_after;  ///< a node that sends no reports for this time gets no new work

@@ -301,6 +301,8 @@ void partition_actor::tick() {
   comparison_.tick(accepts_requests() && !backup_.is_paused());
   if (handover_ && ++handover_->ticks > handover_ticks_max()) cancel_handover();
   hand_over_if_unwell();
+  if (std::exchange(had_active_requests_, host_.has_active_requests()) && had_active_requests_)
+    node_.has_waiting_request.store(true, std::memory_order_relaxed);
   if (replica_.has_lost_leader() && ++leaderless_ticks_ % membership_query_ticks == 0)
     caf::anon_send(
         node_.peer_router,

@@ -191,7 +191,8 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   /// The requests that wait for a proof of leadership, by the id of their ReadIndex request.
   std::map<std::uint64_t, std::vector<std::uint64_t>> unconfirmed_reads_;
   bool is_proof_running_ = false;
-  bool is_stalled_ = false;  ///< the metric `stalled_leaders` counts this partition
+  bool had_active_requests_ = false;  ///< at the previous tick
+  bool is_stalled_ = false;           ///< the metric `stalled_leaders` counts this partition
   std::optional<handover> handover_;
   /// Requests that wait until this or another node leads.
   std::deque<request_envelope> held_requests_;

@@ -210,11 +210,10 @@ struct set_maintenance {
   bool is_on = true;
 };
 RESALEHUB_DESCRIBE(set_maintenance, node, is_on)
-using command =
-    std::variant<join, announce, drain, cancel_drain, remove, remove_dead, record_members,
-                 open_format, split, merge, record_map, confirm_restore, set_resizing,
-                 record_resizing, resize, record_outages, reconciliation::release_money,
-                 set_maintenance>;
+using command = std::variant<join, announce, drain, cancel_drain, remove, remove_dead,
+                             record_members, open_format, split, merge, record_map, confirm_restore,
+                             set_resizing, record_resizing, resize, record_outages,
+                             reconciliation::release_money, set_maintenance>;
 RESALEHUB_DESCRIBE(join, key, name, region, address, http, admin, partitions, replaces, format,
                    profile, restore, market, payments, outages, is_rebuild, follows_browser)
 RESALEHUB_DESCRIBE(announce, number, key, region, address, http, admin, profile)

@@ -474,8 +474,9 @@ std::size_t count_missing_voters(const cluster_view& view, std::size_t data_node
   const auto wanted = std::min(view.options.replication, data_nodes);
   std::size_t missing = 0;
   for (const auto& group : view.groups) {
-    const auto found = std::ranges::count_if(
-        group.members.voters, [&](member_number voter) { return present.contains(node_of(voter)); });
+    const auto found = std::ranges::count_if(group.members.voters, [&](member_number voter) {
+      return present.contains(node_of(voter));
+    });
     missing += wanted - std::min(wanted, static_cast<std::size_t>(found));
   }
   return missing;

@@ -214,6 +214,7 @@ void replica::tick(election_pace pace) {
   snapshots_out_.tick();
   silent_ticks_ = is_leader() ? 0 : silent_ticks_ + 1;
   unapplied_mark_ticks_ = applied_ < search_mark_.index ? unapplied_mark_ticks_ + 1 : 0;
+  stalled_ticks_ = is_leader() && committed_ < group_->last_index() ? stalled_ticks_ + 1 : 0;
   const auto shortest = options_.timing.election_ticks;
   const bool needs_all = is_leader() || silent_ticks_ > leaderless_timeouts * shortest;
   election_ticks_ = std::max(shortest, needs_all ? pace.longest_ticks : pace.usual_ticks);
@@ -227,7 +228,6 @@ void replica::tick(election_pace pace) {
   recent_log_ends_.push_back(group_->last_index());
   if (std::ssize(recent_log_ends_) > options_.timing.election_ticks / 2 + 1)
     recent_log_ends_.pop_front();
-  stalled_ticks_ = is_leader() && committed_ < group_->last_index() ? stalled_ticks_ + 1 : 0;
 }
 
 void replica::set_leader_silence(std::uint64_t term, int ticks) {

@@ -130,8 +130,8 @@ class progress_check final : public client_workload {
   std::string find_missing_delivery() {
     std::size_t answered = 0;
     for (const auto& id : accounts_) {
-      const auto response = response_of(choose_ready_machine(),
-                                        query_of<accounts::query>(id, {}, accounts::read{}));
+      const auto response =
+          response_of(choose_ready_machine(), query_of<accounts::query>(id, {}, accounts::read{}));
       if (accounts::state s; response && *response && unpack((*response)->bytes, s))
         answered += s.answered.size();
     }

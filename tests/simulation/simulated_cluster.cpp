@@ -29,8 +29,8 @@ class discarding_listener final : public link_listener {
 
 /// Returns true if a workload compares all public events at its end, so that none may expire.
 bool compares_all_events(const run_options& of) {
-  constexpr std::array<std::string_view, 7> readers{"auctions", "feed",     "lasting", "notifications",
-                                                    "splits",   "webhooks", "wishes"};
+  constexpr std::array<std::string_view, 7> readers{
+      "auctions", "feed", "lasting", "notifications", "splits", "webhooks", "wishes"};
   return std::ranges::find_first_of(of.workloads, readers) != of.workloads.end();
 }
 

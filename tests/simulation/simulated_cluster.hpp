@@ -34,8 +34,8 @@ struct simulated_machine {
   virtual_ns stalled_until = 0;  ///< its disk finishes no read or write before
   virtual_ns log_slowdown = 1;   ///< factor for the duration of writes to the log
   virtual_ns state_slowdown = 1;
-  virtual_ns sync_delay = 0;  ///< added to the duration of each write to the log
-  virtual_ns read_delay = 0;  ///< added to the duration of each read of the state
+  virtual_ns sync_delay = 0;              ///< added to the duration of each write to the log
+  virtual_ns read_delay = 0;              ///< added to the duration of each read of the state
   ailment noted_ailment = ailment::none;  ///< the last one in the trace
   bool paused = false;
   bool down = false;           ///< a fault keeps it from starting

@@ -116,6 +116,7 @@ class entity_host {
   std::vector<request_envelope> take_repeatable_requests() { return requests_.take_repeatable(); }
   /// Evicts all entities and refuses all requests with `why`.
   void stop_leading(const problem& why);
+  bool has_active_requests() const { return requests_.has_active_requests(); }
   bool is_leading() const { return leading_; }
   /// Prepares a transfer of the leadership: running requests finish, but no new timers fire and the
   /// outbox starts no deliveries.

@@ -158,7 +158,8 @@ bool should_turn_clients_away(const cluster_health& health) {
   if (own.cause < ailment::slow_link || own.cause > ailment::missing_link) return false;
   const auto typical_us = typical_trip_us(health);
   // Over slow links, the vitals of a well node may be missing.
-  std::size_t able = own.cause == ailment::slow_link ? health.names.size() - health.nodes.size() : 0;
+  std::size_t able =
+      own.cause == ailment::slow_link ? health.names.size() - health.nodes.size() : 0;
   std::size_t badly_linked = 0;
   bool is_slowed = !concerns_links(own.cause);
   for (const auto& [node, other] : health.nodes) {

@@ -116,7 +116,8 @@ void health_watch::add_vitals(node_number to, leadership_announcement& announcem
 
 bool health_watch::tick(bool is_announcement_due) {
   node_.writes.tick(node_.options.tick);
-  if (is_announcement_due) measure();
+  measure_timers();
+  if (is_announcement_due) measure_disk();
   const auto local = find_local_ailment();
   const bool has_news = std::exchange(has_news_, false);
   if (std::exchange(local_cause_, local.cause) == local.cause && !has_news &&
@@ -128,17 +129,22 @@ bool health_watch::tick(bool is_announcement_due) {
   return has_news || before != std::tuple{own_.cause, own_.is_suspect, own_.fault.empty()};
 }
 
-void health_watch::measure() {
-  const auto now = node_.clock.steady_now();
+void health_watch::measure_disk() {
   if (const auto sync_us = node_.writes.take_mean_sync_us()) {
     syncs_.add(*sync_us);
-    synced_at_ = now;
+    synced_at_ = node_.clock.steady_now();
+    node_.has_waiting_request = false;
   }
   probe_disk();
+}
+
+void health_watch::measure_timers() {
+  const auto now = node_.clock.steady_now();
   const auto fired = static_cast<std::int64_t>(node_.timers_fired - timers_fired_);
   if (now - timers_read_at_ < timer_window || fired == 0) return;
   const auto passed_us = (now - std::exchange(timers_read_at_, now)).count() * 1000;
-  timer_delays_.add(std::max<std::int64_t>(passed_us / fired - node_.options.tick.count() * 1000, 0));
+  timer_delays_.add(
+      std::max<std::int64_t>(passed_us / fired - node_.options.tick.count() * 1000, 0));
   timers_fired_ += fired;
 }
 
@@ -147,7 +153,7 @@ void health_watch::probe_disk() {
   if (peers_.empty() || !has_disk_space(node_.host, disk_space_level::enough)) return;
   const bool is_any_slow = std::ranges::any_of(
       health_.nodes, [](const auto& one) { return one.second.sync_us > slow_sync_us_min; });
-  if (is_any_slow || syncs_.empty() || !own_.fault.empty() ||
+  if (is_any_slow || syncs_.empty() || node_.has_waiting_request || !own_.fault.empty() ||
       node_.clock.steady_now() - synced_at_ >= idle_probe_interval)
     node_.writes.probe();
 }
@@ -163,8 +169,8 @@ symptom health_watch::find_local_ailment() const {
     return named(ailment::wrong_clock, ": " + fault);
   if (!has_disk_space(node_.host, disk_space_level::enough))
     return named(ailment::little_space, ": the disk is nearly full");
-  if (!node_.is_index_built()) return named(ailment::indexing, " builds its search index");
   if (!node_.active) return named(ailment::draining, " is being drained");
+  if (!node_.is_index_built()) return named(ailment::indexing, " builds its search index");
   if (is_in_maintenance_) return named(ailment::maintenance, " is in maintenance");
   return {};
 }
@@ -190,7 +196,7 @@ void health_watch::judge(const symptom& local) {
   if (found.cause == ailment::none && now >= links_count_from_) found = diagnose_links(health_);
   const auto suspects =
       std::ranges::count_if(health_.nodes, [](const auto& one) { return one.second.is_suspect; });
-  if (found.cause == ailment::none && health_.is_majority(suspects)) probation_.forgive();
+  if (found.cause == ailment::none && health_.is_majority(suspects)) probation_.forgive_links();
   auto state = probation_.update(found, now);
   const auto& name = node_.options.join_request.name;
   if (state.cause == ailment::recovering) state.sentence.insert(0, name + " ");

@@ -36,7 +36,8 @@ class health_watch {
   };
 
   void accept_vitals(const node_vitals& vitals);
-  void measure();
+  void measure_disk();
+  void measure_timers();
   void probe_disk();
   symptom find_local_ailment() const;
   void judge(const symptom& local);

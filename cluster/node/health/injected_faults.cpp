@@ -3,16 +3,16 @@
 namespace resalehub {
 
 void injected_faults::set(const node_fault& fault) {
-  const std::lock_guard lock(mutex_);
-  fault_ = fault;
-  ends_at_ = clock_.steady_now() + fault.duration_ms;
+  std::atomic_store(&latest_, std::make_shared<const timed_fault>(
+                                  timed_fault{fault, clock_.steady_now() + fault.duration_ms}));
 }
 
 node_fault injected_faults::current() const {
-  const std::lock_guard lock(mutex_);
-  auto left = fault_;
-  left.duration_ms = ends_at_ - clock_.steady_now();
-  return fault_.duration_ms.count() > 0 && left.duration_ms.count() > 0 ? left : node_fault{};
+  const auto latest = std::atomic_load(&latest_);
+  if (!latest) return {};
+  auto left = latest->fault;
+  left.duration_ms = latest->ends_at - clock_.steady_now();
+  return left.duration_ms.count() > 0 ? left : node_fault{};
 }
 
 bool injected_faults::delays_sync(steady_instant ended_at) const {
@@ -27,7 +27,8 @@ std::string injected_faults::describe(const std::map<node_number, std::string>& 
   const auto left = std::chrono::ceil<std::chrono::seconds>(fault.duration_ms);
   const auto time = " for another " + std::to_string(left.count()) + " s";
   if (fault.peer != 0)
-    return names.contains(fault.peer) ? "the link to " + names.at(fault.peer) + " is cut" + time : "";
+    return names.contains(fault.peer) ? "the link to " + names.at(fault.peer) + " is cut" + time
+                                      : "";
   if (!fault.sync_delay_ms) return "the disk hangs" + time;
   return "syncs are delayed by " + std::to_string(fault.sync_delay_ms->count()) + " ms" + time;
 }

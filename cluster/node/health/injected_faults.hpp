@@ -4,7 +4,7 @@
 /// router sets it and cuts the link; the log writer's thread waits for it. Any thread.
 
 #include <map>
-#include <mutex>
+#include <memory>
 #include <string>
 
 #include "base/ports.hpp"
@@ -25,13 +25,16 @@ class injected_faults {
   std::string describe(const std::map<node_number, std::string>& names) const;
 
  private:
+  struct timed_fault {
+    node_fault fault;
+    steady_instant ends_at;
+  };
+
   /// Returns the fault with the time that is left as its duration, or an empty one.
   node_fault current() const;
 
   const clock_port& clock_;
-  mutable std::mutex mutex_;
-  node_fault fault_;
-  steady_instant ends_at_{};
+  std::shared_ptr<const timed_fault> latest_;
 };
 
 }  // namespace resalehub

@@ -30,17 +30,18 @@ symptom probation::update(const symptom& found, steady_instant now) {
           ends_at_ && now < *ends_at_ + memory ? std::min(2 * length_, length_max) : first_length;
     ends_at_ = now + length_;
     if (found.is_own_fault) suspect_until_ = now + suspicion;
-    last_sentence_ = found.sentence;
+    last_ = found;
     return found;
   }
   if (!is_running) return {};
   const auto left = std::chrono::ceil<std::chrono::seconds>(*ends_at_ - now);
   return {.cause = ailment::recovering,
-          .sentence = "recovers for another " + std::to_string(left.count()) + " s (" +
-                      last_sentence_ + ")"};
+          .sentence = "recovers for another " + std::to_string(left.count()) +
+                      " s (before: " + last_.sentence + ")"};
 }
 
-void probation::forgive() {
+void probation::forgive_links() {
+  if (!concerns_links(last_.cause)) return;
   ends_at_.reset();
   suspect_until_ = {};
 }

@@ -1,7 +1,7 @@
 #pragma once
-/// Turns the symptoms of a node into its state over time. A symptom must last for a moment before it
-/// counts. After it has ended, the node recovers for a while, and twice as long after each relapse.
-/// Part of `health_watch`.
+/// Turns the symptoms of a node into its state over time. A symptom must last for a moment before
+/// it counts. After it has ended, the node recovers for a while, and twice as long after each
+/// relapse. Part of `health_watch`.
 
 #include "cluster/node/health/diagnosis.hpp"
 
@@ -16,8 +16,8 @@ class probation {
 
   /// Returns the symptom if it counts, `recovering` during the probation, and `none` otherwise.
   symptom update(const symptom& found, steady_instant now);
-  /// Ends the recovery, because the trouble was that of the whole cluster.
-  void forgive();
+  /// Ends a recovery from bad links. Call it if most nodes were away, and so were the reason.
+  void forgive_links();
 
   /// Returns true while the result may change without a new symptom. Call `update` on every tick.
   bool is_watching() const { return seen_since_.has_value(); }
@@ -29,7 +29,7 @@ class probation {
   milliseconds length_ = first_length;
   std::optional<steady_instant> ends_at_;  ///< of the running or the last probation
   steady_instant suspect_until_{};
-  std::string last_sentence_;
+  symptom last_;
 };
 
 }  // namespace resalehub

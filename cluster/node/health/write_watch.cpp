@@ -1,5 +1,6 @@
 #include "cluster/node/health/write_watch.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace resalehub {
@@ -26,14 +27,15 @@ void write_watch::start(
 
 void write_watch::submit(log_append append) {
   if (append.ready != 0) {
-    const std::lock_guard lock(mutex_);
-    if (pending_++ == 0) sync_began_us_ = clock_.monotonic_us();
+    // In this order, so that the writer never pairs an append with the time of an old sync.
+    if (pending_ == 0) sync_began_us_ = clock_.monotonic_us();
+    ++pending_;
   }
   writer_->submit(std::move(append));
 }
 
 void write_watch::probe() {
-  if (const std::lock_guard lock(mutex_); pending_ > 0) return;
+  if (pending_ > 0) return;
   log_append append;
   append.ready = probe_ready;
   append.is_probe = true;
@@ -41,29 +43,30 @@ void write_watch::probe() {
 }
 
 void write_watch::on_synced(std::size_t appends) {
-  const std::lock_guard lock(mutex_);
   const auto now_us = clock_.monotonic_us();
-  const auto took_us = now_us - std::exchange(sync_began_us_, now_us);
+  durations_.record_us(std::max<std::int64_t>(now_us - sync_began_us_.exchange(now_us), 0));
   pending_ -= appends;
-  wait_ = milliseconds{0};
   ++syncs_;
-  syncs_us_ += took_us;
-  durations_.record_us(took_us);
 }
 
 void write_watch::tick(milliseconds length) {
-  const std::lock_guard lock(mutex_);
-  if (pending_ > 0) wait_ = wait() + length;
+  const std::int64_t syncs = syncs_;
+  const bool is_stuck = std::exchange(syncs_at_last_tick_, syncs) == syncs && pending_ > 0;
+  wait_ = is_stuck ? wait() + length : milliseconds{0};
 }
 
 std::optional<std::int64_t> write_watch::take_mean_sync_us() {
-  const std::lock_guard lock(mutex_);
-  if (syncs_ == 0) return std::nullopt;
-  return std::exchange(syncs_us_, 0) / std::exchange(syncs_, 0);
+  const auto syncs = syncs_ - taken_syncs_;
+  if (syncs == 0) return std::nullopt;
+  const auto took_us = durations_.sum_us() - taken_us_;
+  taken_syncs_ += syncs;
+  taken_us_ += took_us;
+  return took_us / syncs;
 }
 
 std::string describe_write_wait(const std::string& node_name, milliseconds wait) {
-  return node_name + ": a write has waited " + std::to_string(wait / std::chrono::seconds{1}) + " s";
+  return node_name + ": a write has waited " + std::to_string(wait / std::chrono::seconds{1}) +
+         " s";
 }
 
 }  // namespace resalehub

@@ -5,7 +5,6 @@
 
 #include <atomic>
 #include <functional>
-#include <mutex>
 #include <optional>
 #include <string>
 
@@ -46,11 +45,12 @@ class write_watch final : public log_writer {
   labelled_durations metric_;
   duration_histogram& durations_ = metric_.at({});
   std::atomic<milliseconds> wait_{};
-  std::mutex mutex_;  ///< guards the next four members
-  std::size_t pending_ = 0;
-  std::int64_t sync_began_us_ = 0;
-  std::int64_t syncs_ = 0;
-  std::int64_t syncs_us_ = 0;
+  std::atomic<std::size_t> pending_{0};
+  std::atomic<std::int64_t> sync_began_us_{0};
+  std::atomic<std::int64_t> syncs_{0};
+  std::int64_t syncs_at_last_tick_ = 0;
+  std::int64_t taken_syncs_ = 0;
+  std::int64_t taken_us_ = 0;
   std::unique_ptr<log_writer> writer_;  // declared last, because its thread uses the other members
 };
 

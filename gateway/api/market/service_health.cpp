@@ -62,20 +62,21 @@ task<result<service_health>> read_service_health(const request_context& context)
 }
 
 api_resource trouble_routes() {
-  return {.name = "Troubles",
-          .description = "What fails in the market, for the banners of staff.",
-          .example_values = R"({
+  return {
+      .name = "Troubles",
+      .description = "What fails in the market, for the banners of staff.",
+      .example_values = R"({
             "subject": "mail", "probe": "mail_server", "detail": "Connection refused",
             "service": "backups"
           })",
-          .routes = {{.at = {http_method::get, "/v1/admin/market/troubles"},
-                      .summary = "Lists what fails now, and the changes of services that wait.",
-                      .description = "A failure is listed once it has lasted for "
-                                     "`trouble.interval_ms`, and a sick node after at most 5 s. Only "
-                                     "administrators get its `detail`.",
-                      .caller = access::staff,
-                      .handler = list_troubles,
-                      .responses = {json_response_spec<trouble_list>()}}}};
+      .routes = {{.at = {http_method::get, "/v1/admin/market/troubles"},
+                  .summary = "Lists what fails now, and the changes of services that wait.",
+                  .description = "A failure is listed once it has lasted for "
+                                 "`trouble.interval_ms`, and a sick node after at most 5 s. Only "
+                                 "administrators get its `detail`.",
+                  .caller = access::staff,
+                  .handler = list_troubles,
+                  .responses = {json_response_spec<trouble_list>()}}}};
 }
 
 }  // namespace resalehub

@@ -376,7 +376,8 @@ handler_result list_replicas(request_context& context) {
                           .is_leader = log.node == group.leader,
                           .index = log.index,
                           .behind = longest - log.index});
-      if (shows_snapshots && log.snapshot_bytes) replicas.back().snapshot_bytes = *log.snapshot_bytes;
+      if (shows_snapshots && log.snapshot_bytes)
+        replicas.back().snapshot_bytes = *log.snapshot_bytes;
     }
   }
   co_return json_response(200, replicas);
@@ -479,10 +480,11 @@ handler_result serve_purge(request_context& context) {
 api_resource cluster_admin_routes() {
   using enum http_method;
   const parameter_spec local{.name = "local",
-                        .kind = parameter_kind::integer,
-                        .description = "1: only what this node knows, which needs no majority. It "
-                                       "may be outdated, and lacks the replicas of others.",
-                        .high = 1};
+                             .kind = parameter_kind::integer,
+                             .description =
+                                 "1: only what this node knows, which needs no majority. It "
+                                 "may be outdated, and lacks the replicas of others.",
+                             .high = 1};
   constexpr auto resizing_example = R"({
     "automatic": true, "phase": "settled", "partitions": 3, "workers": 3, "reason": "workers"
   })";
@@ -655,27 +657,26 @@ api_resource cluster_admin_routes() {
                          "id": "lst_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
                          "partition": 61, "replicas": ["n1", "n2", "n3"]
                        })"}),
-          admin_route(
-              {.at = {get, "/admin/entities/{id}"},
-               .summary = "Returns an entity as it is stored.",
-               .description = "With its timers and, if you ask for them, its events.",
-               .parameters = {{.name = "history",
-                               .kind = parameter_kind::integer,
-                               .description = "1: include the events.",
-                               .high = 1},
-                              {.name = "after",
-                               .kind = parameter_kind::integer,
-                               .description = "Only events after this version of the entity.",
-                               .high = 9'007'199'254'740'991},
-                              {.name = "as_of",
-                               .kind = parameter_kind::integer,
-                               .description =
-                                   "The entity after this event, without timers. 0: now.",
-                               .high = 1'000'000}},
-               .handler = inspect_entity,
-               .responses = {json_response_spec<inspected>()},
-               .problems = {code::events_deleted},
-               .example_values = R"({
+          admin_route({.at = {get, "/admin/entities/{id}"},
+                       .summary = "Returns an entity as it is stored.",
+                       .description = "With its timers and, if you ask for them, its events.",
+                       .parameters =
+                           {{.name = "history",
+                             .kind = parameter_kind::integer,
+                             .description = "1: include the events.",
+                             .high = 1},
+                            {.name = "after",
+                             .kind = parameter_kind::integer,
+                             .description = "Only events after this version of the entity.",
+                             .high = 9'007'199'254'740'991},
+                            {.name = "as_of",
+                             .kind = parameter_kind::integer,
+                             .description = "The entity after this event, without timers. 0: now.",
+                             .high = 1'000'000}},
+                       .handler = inspect_entity,
+                       .responses = {json_response_spec<inspected>()},
+                       .problems = {code::events_deleted},
+                       .example_values = R"({
                          "kind": "listing",
                          "shown": {"title": "City bicycle, 28 inches"},
                          "state": {"title": "City bicycle, 28 inches", "phase": "published"},

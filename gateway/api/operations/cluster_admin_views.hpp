@@ -26,7 +26,7 @@ struct node_summary {
   // Nodes of the previous version do not send these members.
   std::optional<std::string> role = {};  ///< all, gateway or data
   std::optional<std::vector<std::string>> labels = {};
-  std::optional<std::string> links = {};  ///< address at which other nodes join and connect
+  std::optional<std::string> links = {};      ///< address at which other nodes join and connect
   since_format<9, bool> in_maintenance = {};  ///< only ever true
 };
 RESALEHUB_DESCRIBE(node_summary, node, state, reachable, region, http, admin, leaders, replicas,

@@ -142,8 +142,9 @@ api_resource fault_routes() {
   using enum http_method;
   return {
       .name = "Faults",
-      .description = "Faults for the actors, disks and links of a sandbox. They need the option "
-                     "`admin.faults`.",
+      .description =
+          "Faults for the actors, disks and links of a sandbox. They need the option "
+          "`admin.faults`.",
       .path_parameters = {{"id", "The id of the entity."}, {"name", "The name of the node."}},
       .example_values = R"({
         "message": "balance.book", "delay_ms": 5000, "times": 1, "duration_ms": 60000,

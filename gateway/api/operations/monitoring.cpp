@@ -62,7 +62,8 @@ api_resource monitoring_routes() {
            .summary = "Returns 200 while the node can serve requests.",
            .description =
                "A load balancer should send requests to this node only while this is 200. "
-               "Otherwise it is 503, and `detail` says why. A ready node has a `detail` only if it is "
+               "Otherwise it is 503, and `detail` says why. A ready node has a `detail` only if it "
+               "is "
                "in maintenance or cannot reach a running peer.",
            .caller = access::anonymous,
            .served_on = listener::both,

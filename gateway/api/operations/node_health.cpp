@@ -20,9 +20,10 @@ std::vector<link_health> describe_links_of(const cluster_health& health, const n
     auto grade = link.is_up ? ailment::none : ailment::missing_link;
     if (const auto peer = health.nodes.find(link.peer); link.is_up && peer != health.nodes.end())
       grade = grade_link(node, peer->second, typical_us);
-    links.push_back({.to = health.names.at(link.peer),
-                     .state = state_name(grade),
-                     .round_trip_us = link.trip_us > 0 ? std::optional{link.trip_us} : std::nullopt});
+    links.push_back(
+        {.to = health.names.at(link.peer),
+         .state = state_name(grade),
+         .round_trip_us = link.trip_us > 0 ? std::optional{link.trip_us} : std::nullopt});
   }
   return links;
 }

@@ -36,7 +36,8 @@ std::string node_monitor::not_ready_reason() const {
 std::string node_monitor::ready_remark() const {
   const auto health = node_.load()->admin().health();
   const auto& own = health->own();
-  return own.cause == ailment::maintenance || own.cause == ailment::missing_link ? own.sentence : "";
+  return own.cause == ailment::maintenance || own.cause == ailment::missing_link ? own.sentence
+                                                                                 : "";
 }
 
 std::string node_monitor::metrics_text() const {

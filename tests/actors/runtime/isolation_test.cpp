@@ -7,15 +7,15 @@ using namespace resalehub::testing;
 
 namespace {
 
-enum class ailment { none, throws, never_replies };
-ailment current_ailment = ailment::none;
+enum class misbehaviour { none, throws, never_replies };
+misbehaviour current_ailment = misbehaviour::none;
 
 /// A tally of a second kind, whose commands suffer from `current_ailment`.
 class ailing_tally final : public loaded_entity {
  public:
   result<packed_decision> decide(std::string_view command, const context& ctx) override {
-    if (current_ailment == ailment::throws) throw std::runtime_error("broken");
-    if (current_ailment == ailment::none) return tally_->decide(command, ctx);
+    if (current_ailment == misbehaviour::throws) throw std::runtime_error("broken");
+    if (current_ailment == misbehaviour::none) return tally_->decide(command, ctx);
     return tally_->decide(tally::packed_command(tally::wait_for_total{}), ctx);
   }
   result<answer> ask(std::string_view query, const context& ctx) const override {
@@ -43,7 +43,7 @@ entity_id ailing(int number, slot_number slot = 0) {
 }
 
 struct two_kinds : simulated_node {
-  explicit two_kinds(ailment first, simulated_node_options options = {})
+  explicit two_kinds(misbehaviour first, simulated_node_options options = {})
       : simulated_node(find_tally_or_ailing_kind, options) {
     current_ailment = first;
     start();
@@ -62,7 +62,7 @@ struct two_kinds : simulated_node {
 }  // namespace
 
 TEST_CASE("a kind that keeps failing costs one failure a second, and recovers", "[isolation]") {
-  two_kinds node{ailment::throws};
+  two_kinds node{misbehaviour::throws};
   for (int i = 0; i < 100; ++i) {
     CHECK(node.execute(ailing(i)) == (i < 5 ? "internal" : "overloaded"));
     CHECK(node.execute(numbered(i)) == "1 rings 0");
@@ -74,13 +74,13 @@ TEST_CASE("a kind that keeps failing costs one failure a second, and recovers", 
   for (int i = 5; i < 100; ++i) node.execute(ailing(i));
   CHECK(node.counters.actor_failures.load() == 6);
 
-  current_ailment = ailment::none;
+  current_ailment = misbehaviour::none;
   node.advance(milliseconds{5000});
   CHECK(node.execute(ailing(100)) == "2 rings 0");  // the delivery has arrived, once
 }
 
 TEST_CASE("entities that keep failing do not pause their healthy kind", "[isolation]") {
-  two_kinds node{ailment::none};
+  two_kinds node{misbehaviour::none};
   for (int i = 0; i < 10; ++i) {
     CHECK(node.execute(numbered(i), tally::throw_exception{}) == "internal");
     CHECK(node.execute(numbered(100 + i)) == "1 rings 0");
@@ -91,17 +91,17 @@ TEST_CASE("entities that keep failing do not pause their healthy kind", "[isolat
 }
 
 TEST_CASE("failing timers do not starve later ones, and fire after a repair", "[isolation]") {
-  two_kinds node{ailment::none};
+  two_kinds node{misbehaviour::none};
   const auto due = node.clock.now() + milliseconds{100};
   for (int i = 0; i <= timers::fired_max; ++i) node.execute(ailing(i), tally::start_alarm{due});
   node.execute(numbered(0), tally::start_alarm{due + milliseconds{1}});
   node.run();  // timers fire once their rows are applied
-  current_ailment = ailment::throws;
+  current_ailment = misbehaviour::throws;
   node.advance(milliseconds{500});
   CHECK(node.execute(numbered(0)) == "1 rings 1");
   CHECK(node.counters.actor_failures.load() == timers::fired_max);
 
-  current_ailment = ailment::none;
+  current_ailment = misbehaviour::none;
   node.advance(milliseconds{3000});
   for (int i = 0; i <= timers::fired_max; ++i) CHECK(node.execute(ailing(i)) == "1 rings 1");
 }
@@ -109,7 +109,7 @@ TEST_CASE("failing timers do not starve later ones, and fire after a repair", "[
 TEST_CASE("a kind that fills a partition's queue leaves the others a share", "[isolation]") {
   simulated_node_options options;
   options.limits.pending_requests_max = 32;
-  two_kinds node{ailment::never_replies, options};
+  two_kinds node{misbehaviour::never_replies, options};
   for (int i = 0; i < 40; ++i) CHECK(node.execute(ailing(i)) == (i < 32 ? "waits" : "overloaded"));
   for (int i = 0; i < 40; ++i) CHECK(node.execute(numbered(i)) == "1 rings 0");
   for (int i = 0; i < 3; ++i)
@@ -120,7 +120,7 @@ TEST_CASE("deliveries to a stuck kind do not delay other deliveries", "[isolatio
   constexpr slot_number elsewhere = slots_max - 1;
   simulated_node_options options;
   options.limits.outbox_in_flight = 1;
-  two_kinds node{ailment::never_replies, options};
+  two_kinds node{misbehaviour::never_replies, options};
   node.execute(numbered(0), tally::increase_other{ailing(1, elsewhere)});
   node.execute(numbered(0), tally::increase_other{numbered(1, elsewhere)});
   node.run();

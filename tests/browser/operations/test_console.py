@@ -124,11 +124,12 @@ def test_operator_cuts_a_link_and_puts_a_node_into_maintenance(browse):
         first.get_by_text("Inject a fault").click()
         button(first, "Cut the link to n3").click()
         expect(first.get_by_text("n1 cannot reach n3")).to_be_visible(timeout=20_000)
-        expect(drawing).to_have_attribute("aria-label", re.compile("n[13] to n[13]: cut"))
+        expect(drawing).to_have_attribute("aria-label", re.compile("n[13] to n[13]: down"))
         assert not violations(page)
         button(first, "End all faults").click()
         expect(first.get_by_text("n1 recovers")).to_be_visible(timeout=20_000)
 
+        expect(region(page, "n3").get_by_text("n3 recovers")).to_be_visible()
         button(first, "Maintenance").click()
         expect(first.get_by_text("n1 is in maintenance")).to_be_visible()
         button(first, "End maintenance").click()

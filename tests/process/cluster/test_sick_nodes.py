@@ -85,7 +85,13 @@ def test_maintenance_keeps_the_replicas_that_a_drain_gives_up(start_node):
     shown = Client(first.admin).get("/admin/nodes").expect(200)
     assert [one.get("in_maintenance") for one in shown] == [None, None, True]
     assert (shown[2]["leaders"], shown[2]["replicas"]) == (0, 6)
-    ctl(first, "maintenance", "n3", "--off")
+    third.kill()
+    wait_for_states(first, "well", "well", "unreachable")
+    _, _, warning = run_program("ctl", "maintenance", "n2", "--admin", first.admin)
+    assert "Do not stop n2 yet" in warning
+    third.start()
+    for name in "n2", "n3":
+        ctl(first, "maintenance", name, "--off")
     wait_for_leaderships(third, 2)
 
     status, _, warning = run_program("ctl", "drain", "n3", "--admin", first.admin)

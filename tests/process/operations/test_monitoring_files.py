@@ -101,4 +101,5 @@ def test_a_node_has_every_metric_that_the_files_use(market):
                         flags=re.M)
     used = re.findall(r"resalehub_\w+", ALERTS.read_text() + DASHBOARD.read_text())
     # A single node has no series of peers, so only the histogram's own name is there.
-    assert {re.sub(r"_seconds_(sum|count)$", "_seconds", one) for one in used} - set(served) == set()
+    used = [re.sub(r"_seconds_(sum|count)$", "_seconds", one) for one in used]
+    assert set(used) - set(served) == set()

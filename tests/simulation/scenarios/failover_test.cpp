@@ -88,7 +88,7 @@ TEST_CASE("a leader whose disk hangs steps down, and leads nothing until the dis
   cluster.run_until(began + 12'500 * millisecond_ns);
   CHECK(node.metrics().leaderships.load() == 0);
   CHECK_FALSE(node.ready());
-  CHECK_THAT(node.describe_outage(), Catch::Contains(": a write has waited 12 s"));
+  CHECK_THAT(node.describe_outage(), Catch::Matches("n.: a write has waited 1[12] s.*"));
   bank.run_until("it leads again", [&] { return node.ready() && node.metrics().leaderships > 0; });
 }
 

@@ -12,13 +12,13 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr std::uint32_t partition_count = 6;
+constexpr std::uint32_t bank_partitions = 6;
 constexpr milliseconds lasting = 1h;
 
 /// A balanced cluster with fast disks.
 struct watched_bank : test_cluster {
   explicit watched_bank(std::uint32_t machines = 3, std::uint64_t seed = 1)
-      : test_cluster({.seed = seed, .machines = machines, .partitions = partition_count}),
+      : test_cluster({.seed = seed, .machines = machines, .partitions = bank_partitions}),
         all(machine_set::first(machines)) {
     register_kind(kind());
     cluster().options_of_nodes().replace_after = 5min;
@@ -36,7 +36,8 @@ struct watched_bank : test_cluster {
   }
 
   /// Sends ten keyed deposits a second to each of `through`, and repeats none.
-  void trade(milliseconds time, machine_set through, const std::function<void()>& between = [] {}) {
+  void trade(
+      milliseconds time, machine_set through, const std::function<void()>& between = [] {}) {
     for (auto left = time; left > 0ms; left -= 100ms) {
       for (const auto at : through.list()) send_deposit(at);
       run_for(100ms);
@@ -53,7 +54,11 @@ struct watched_bank : test_cluster {
                     .id = derive_request_id("deposit", "number", std::to_string(sent)),
                     .body = packed(command{deposit{1}}),
                     .deadline = cluster().steady_at(at) + 10s},
-                   [this](const client_response& response) { failed += !response || !*response; });
+                   [this](const client_response& response) {
+                     if (response && *response) return;
+                     UNSCOPED_INFO((response ? response->problem().detail : "no response"));
+                     ++failed;
+                   });
   }
   void trade_without_alarm(milliseconds time) {
     trade(time, all, [this] {
@@ -61,7 +66,8 @@ struct watched_bank : test_cluster {
     });
   }
   void set_maintenance(machine_number of, bool is_on) {
-    const controller::set_maintenance order{.node = cluster().at(of).persisted.node, .is_on = is_on};
+    const controller::set_maintenance order{.node = cluster().at(of).persisted.node,
+                                            .is_on = is_on};
     REQUIRE(execute(controller_id(), controller::command{order}));
   }
 
@@ -73,11 +79,11 @@ struct watched_bank : test_cluster {
 }  // namespace
 
 TEST_CASE("a sick controller is named within five seconds, leads nothing and is not ready") {
-  const auto [cause, words] = GENERATE(table<ailment, std::string>(
-      {{ailment::hanging_disk, ": a write has waited "},
-       {ailment::slow_disk, ": a sync of the disk takes 50"},
-       {ailment::slow_link, ": a round trip to "},
-       {ailment::stalling, ": the process keeps pausing"}}));
+  const auto [cause, words] =
+      GENERATE(table<ailment, std::string>({{ailment::hanging_disk, ": a write has waited "},
+                                            {ailment::slow_disk, ": a sync of the disk takes 50"},
+                                            {ailment::slow_link, ": a round trip to "},
+                                            {ailment::stalling, ": the process keeps pausing"}}));
   watched_bank bank(GENERATE(3, 5), GENERATE(1, 2));
   const auto sick = bank.partitions().front().leader;
   const auto others = bank.all - machine_set{sick};
@@ -102,7 +108,8 @@ TEST_CASE("a sick controller is named within five seconds, leads nothing and is 
 TEST_CASE("a disk that hangs in an idle cluster is found before a buyer needs it") {
   watched_bank bank;
   bank.hang_disk(2, lasting);
-  bank.run_until("n2 leads nothing", [&] { return bank.leaderships(2) == 0; }, 15s);
+  bank.run_until(
+      "n2 leads nothing", [&] { return bank.leaderships(2) == 0; }, 15s);
   CHECK(bank.health_of(2).cause == ailment::hanging_disk);
 }
 
@@ -122,7 +129,7 @@ TEST_CASE("the third node leads when two cannot reach each other, and all stay r
   CHECK(bank.failed == 0);
   CHECK(bank.health_of(1).sentence == "n1 cannot reach n3");
   CHECK(bank.health_of(3).sentence == "n3 cannot reach n1");
-  CHECK(bank.leaderships(2) == partition_count);
+  CHECK(bank.leaderships(2) == bank_partitions);
   for (const auto at : bank.all.list()) CHECK(bank.node(at).ready());
 }
 
@@ -158,7 +165,8 @@ TEST_CASE("a node must be well twice as long after each relapse") {
     bank.run_for(probation - 1s);
     CHECK(bank.health_of(1).cause == ailment::recovering);
     CHECK(bank.leaderships(1) == 0);
-    bank.run_until("n1 leads again", [&] { return bank.leaderships(1) > 0; }, 5s);
+    bank.run_until(
+        "n1 leads again", [&] { return bank.leaderships(1) > 0; }, 5s);
   }
 }
 
@@ -179,7 +187,7 @@ TEST_CASE("disks that become equally slow raise no alarm, and can still elect a 
 }
 
 TEST_CASE("distant regions raise no alarm, and the loss of one fails no keyed request") {
-  watched_bank bank(3, GENERATE(1, 2, 3));
+  watched_bank bank(3, GENERATE(1, 2, 3, 4));
   const auto elections = bank.elections();
   bank.slow_links({1}, {2}, 90ms, lasting);
   bank.slow_links({2}, {3}, 200ms, lasting);
@@ -190,6 +198,7 @@ TEST_CASE("distant regions raise no alarm, and the loss of one fails no keyed re
   const machine_number lost = GENERATE(1, 2, 3);
   bank.run_for(3s);
   const bool is_silent = GENERATE(false, true);
+  CAPTURE(lost, is_silent);
   if (is_silent) bank.disconnect({lost}, bank.all - machine_set{lost}, lasting);
   else bank.stop_machine(lost);
   bank.trade(15s, bank.all - machine_set{lost});
@@ -211,7 +220,8 @@ TEST_CASE("a node in maintenance leads nothing, also after a restart, and keeps 
   CHECK(bank.leaderships(1) == 0);
   CHECK(bank.node(1).metrics().replicas == replicas);
   bank.set_maintenance(1, false);
-  bank.run_until("n1 leads again", [&] { return bank.leaderships(1) > 0; }, 5s);
+  bank.run_until(
+      "n1 leads again", [&] { return bank.leaderships(1) > 0; }, 5s);
 }
 
 TEST_CASE("a node in maintenance takes over from a sick one if no other can") {
@@ -221,7 +231,7 @@ TEST_CASE("a node in maintenance takes over from a sick one if no other can") {
   const controller::set_maintenance last{.node = bank.cluster().at(3).persisted.node};
   CHECK_FALSE(bank.execute(controller_id(), controller::command{last}));
   bank.run_for(3s);
-  CHECK(bank.leaderships(3) == partition_count);
+  CHECK(bank.leaderships(3) == bank_partitions);
   bank.slow_disk(3, 500ms, lasting);
   bank.trade(10s, {1, 2});
   CHECK(bank.leaderships(3) == 0);

@@ -9395,6 +9395,10 @@ export interface components {
             count: number;
             avg: number;
         };
+        readiness_view: {
+            status: string;
+            detail?: string | null;
+        };
         reauthenticate_body_request: {
             current_password: string;
         };
@@ -10569,7 +10573,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["health_view"];
+                    "application/json": components["schemas"]["readiness_view"];
                 };
             };
             400: {

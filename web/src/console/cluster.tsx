@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { call, Conflict, pollMs, useAdmin, useCommand } from './admin';
-import { Links, NodeFaults, useHealth, type Health } from './health';
+import { isSick, Links, NodeFaults, useHealth, type Health } from './health';
 import { Load } from './load';
 import { Slots, type Partition } from './partitions';
 import { Alert } from './parts';
@@ -44,6 +44,8 @@ interface NodeProps {
   nodes: ClusterNode[];
   partitions: Partition[];
   health: Health | undefined;
+  /** The sentences of the other nodes that are sick. */
+  sickness: string[];
 }
 
 function drainQuestion({ node, nodes, partitions }: NodeProps) {
@@ -56,14 +58,17 @@ function drainQuestion({ node, nodes, partitions }: NodeProps) {
 }
 
 function NodeCard(props: NodeProps) {
-  const { node, partitions, health } = props;
+  const { node, partitions, health, sickness } = props;
   const command = useCommand();
   const name = node.node;
   const path = `/admin/nodes/${name}`;
   const runIfConfirmed = (question: string, request: Parameters<typeof command.run>[0]) => () =>
     confirm(question) && command.run(request);
+  const startMaintenance = () =>
+    (sickness.length === 0 || confirm(`${sickness.join('. ')}. So stopping ${name} may stop the market. Continue?`)) &&
+    command.run([`${path}/maintenance`, 'POST', {}]);
   return (
-    <section className="panel" aria-label={name} data-unreachable={!node.reachable || undefined}>
+    <section className="panel" aria-label={name} data-unwell={!node.reachable || isSick(health) || undefined}>
       <div className="spread">
         <h2>
           <a href={`//${node.admin}/console`}>{name}</a>
@@ -105,10 +110,7 @@ function NodeCard(props: NodeProps) {
         {node.in_maintenance ? (
           <Button onPress={() => command.run([`${path}/maintenance`, 'DELETE'])}>End maintenance</Button>
         ) : (
-          node.state === 'active' &&
-          props.nodes.length > 1 && (
-            <Button onPress={() => command.run([`${path}/maintenance`, 'POST', {}])}>Maintenance</Button>
-          )
+          node.state === 'active' && props.nodes.length > 1 && <Button onPress={startMaintenance}>Maintenance</Button>
         )}
         {node.state === 'draining' && node.replicas === 0 && (
           <Button onPress={runIfConfirmed(`Remove ${name}? It cannot come back with its data.`, [path, 'DELETE'])}>
@@ -215,6 +217,7 @@ export function Cluster() {
             nodes={byName}
             partitions={partitions}
             health={health.find((one) => one.node === node.node)}
+            sickness={health.filter((one) => one.node !== node.node && isSick(one)).map((one) => one.sentence ?? '')}
           />
         ))}
       </div>

@@ -22,9 +22,14 @@ export const useHealth = () => useAdmin<Health[]>('/admin/health', pollMs).data 
 const milliseconds = (us: number) => `${(us / 1000).toFixed(us < 10_000 ? 1 : 0)} ms`;
 /** With more nodes, only bad links have a label. */
 const labelledNodesMax = 5;
+/** Labels are off the middle, where diagonals cross. */
+const labelShare = 0.38;
+
+export const isSick = (health?: Health) =>
+  Boolean(health?.sentence) && !['recovering', 'maintenance', 'indexing', 'draining'].includes(health?.state ?? '');
 
 function describe({ state, round_trip_us }: Link) {
-  if (state === 'missing_link') return 'cut';
+  if (state === 'missing_link') return 'down';
   if (state === 'failing_link') return 'failing';
   return round_trip_us === null ? '' : milliseconds(round_trip_us);
 }
@@ -52,12 +57,12 @@ function LinkDrawing({ nodes }: { nodes: Health[] }) {
       {lines
         .filter(({ link }) => nodes.length <= labelledNodesMax || link.state !== 'well')
         .map(({ from, to, link, name }) => (
-          <text key={name} x={(from.x + to.x) / 2} y={(from.y + to.y) / 2}>
+          <text key={name} x={from.x + labelShare * (to.x - from.x)} y={from.y + labelShare * (to.y - from.y)}>
             {describe(link)}
           </text>
         ))}
       {places.map(({ node, x, y }) => (
-        <g key={node.node} data-state={node.state}>
+        <g key={node.node} data-state={isSick(node) ? node.state : 'well'}>
           <circle cx={x} cy={y} r={18} />
           <text x={x} y={y}>
             {node.node.split('.')[0]}
@@ -76,9 +81,10 @@ export function Links({ nodes }: { nodes: Health[] }) {
       <div className="panels">
         <LinkDrawing nodes={nodes} />
         <ul className="panel-column">
-          {nodes.map(({ node, state, sentence, sync_us }) => (
-            <li key={node} className={sentence ? 'problem-note' : 'quiet'}>
-              {sentence ?? `${node}: ${words(state)}${sync_us === null ? '' : `, a sync takes ${milliseconds(sync_us)}`}`}
+          {nodes.map((one) => (
+            <li key={one.node} className={isSick(one) ? 'problem-note' : 'quiet'}>
+              {one.sentence ?? `${one.node}: ${words(one.state)}`}
+              {!one.sentence && one.sync_us !== null && `, a sync takes ${milliseconds(one.sync_us)}`}
             </li>
           ))}
         </ul>
