@@ -42,20 +42,24 @@ std::string format_slots(std::uint32_t first, std::uint32_t count) {
   return count == 0 ? "none" : std::to_string(first) + "-" + std::to_string(first + count - 1);
 }
 
+/// Scripts may read the last column, so HEALTH exists only while `sentences` has something to say.
 std::string format_nodes(const std::vector<node_summary>& nodes,
-                         const std::map<std::string, std::string>& health) {
+                         const std::map<std::string, std::string>& sentences = {}) {
+  text_row head{"NODE",  "STATE",   "REACHABLE", "REGION", "HTTP",
+                "ADMIN", "LEADERS", "REPLICAS",  "ROLE",   "LABELS"};
+  if (!sentences.empty()) head.emplace_back("HEALTH");
   std::vector<text_row> rows;
-  for (const auto& node : nodes)
+  for (const auto& node : nodes) {
     rows.push_back({node.node, node.state, node.reachable ? "yes" : "no",
                     node.region.empty() ? "none" : node.region,
                     node.http.empty() ? "none" : node.http, node.admin,
                     std::to_string(node.leaders), std::to_string(node.replicas),
                     node.role.value_or("unknown"),
-                    join_names(node.labels.value_or(std::vector<std::string>{})),
-                    health.contains(node.node) ? health.at(node.node) : "unknown"});
-  return format_table({"NODE", "STATE", "REACHABLE", "REGION", "HTTP", "ADMIN", "LEADERS",
-                       "REPLICAS", "ROLE", "LABELS", "HEALTH"},
-                      rows);
+                    join_names(node.labels.value_or(std::vector<std::string>{}))});
+    if (sentences.contains(node.node)) rows.back().push_back(sentences.at(node.node));
+    else if (!sentences.empty()) rows.back().emplace_back(node.reachable ? "well" : "unknown");
+  }
+  return format_table(head, rows);
 }
 
 std::string format_gate(const format_status& status) {
@@ -139,9 +143,8 @@ std::string format_replicas(const std::vector<replica_summary>& replicas, bool i
   std::vector<text_row> rows;
   for (const auto& one : replicas)
     rows.push_back({std::to_string(one.partition), one.node, one.is_leader ? "leader" : "follower",
-                    std::to_string(one.index), is_local ? "unknown" : std::to_string(one.behind),
-                    one.snapshot_bytes ? std::to_string(*one.snapshot_bytes >> 10) : "none"});
-  return format_table({"PARTITION", "NODE", "ROLE", "INDEX", "BEHIND", "SNAPSHOT_KIB"}, rows);
+                    std::to_string(one.index), is_local ? "unknown" : std::to_string(one.behind)});
+  return format_table({"PARTITION", "NODE", "ROLE", "INDEX", "BEHIND"}, rows);
 }
 
 /// Returns the node with this name, or null. A new node may have the name of a removed one: then
@@ -251,8 +254,7 @@ int ctl_command::run() {
 
 int ctl_command::print_node(const result<parsed_json<node_summary>>& node) {
   if (!node) return print_refusal(node.problem().detail);
-  // The node has not heard of the change yet, so its health would be outdated.
-  return print(options_.json ? node->json : format_nodes({node->value}, {}));
+  return print(options_.json ? node->json : format_nodes({node->value}));
 }
 
 template <class Read, class Format>
@@ -281,12 +283,10 @@ int ctl_command::list_partitions() {
 }
 
 int ctl_command::list_replicas() {
-  const auto read = [&](const std::string& query) {
-    auto replicas = cluster_.replicas(query.empty() && !options_.json ? "?snapshots=1" : query);
-    const bool is_older = !replicas && replicas.problem().code == code::unknown_parameter;
-    return is_older && query.empty() ? cluster_.replicas() : replicas;
-  };
-  return print_list(read, format_replicas);
+  const auto status = print_list([&](const std::string& query) { return cluster_.replicas(query); },
+                                 format_replicas);
+  if (status == 0 && !options_.json) print_snapshot_progress(cluster_);
+  return status;
 }
 
 int ctl_command::kill_actor() {
@@ -427,7 +427,7 @@ int ctl_command::transfer_leader() {
   const auto started = cluster_.start_leader_transfer(options_.partition, options_.name);
   if (!started) return print_refusal(started.problem().detail);
   const auto health = read_health_sentences(cluster_)[options_.name];
-  if (!health.starts_with(options_.name)) return wait_for_new_leader("run the command again");
+  if (health.empty()) return wait_for_new_leader("run the command again");
   print_error(options_.name + " will hand the leadership on, because it is not well (" + health +
               ")");
   return wait_for_new_leader("see resalehub ctl health");

@@ -52,10 +52,21 @@ std::string describe_injection(const ctl_options& options) {
 }  // namespace
 
 std::map<std::string, std::string> read_health_sentences(admin_client& cluster) {
+  const std::set<std::string> usual{"unreachable", "indexing", "draining", "stopping"};
   std::map<std::string, std::string> sentences;
   if (const auto nodes = cluster.health())
-    for (const auto& one : nodes->value) sentences[one.node] = one.sentence.value_or(one.state);
+    for (const auto& one : nodes->value)
+      if (one.sentence && !usual.contains(one.state)) sentences[one.node] = *one.sentence;
   return sentences;
+}
+
+void print_snapshot_progress(admin_client& cluster) {
+  const auto replicas = cluster.replicas("?snapshots=1");
+  if (!replicas) return;
+  for (const auto& one : replicas->value)
+    if (one.snapshot_bytes)
+      print_error(one.node + " has received " + std::to_string(*one.snapshot_bytes >> 10) +
+                  " KiB of a snapshot of partition " + std::to_string(one.partition));
 }
 
 std::string describe_node_faults(admin_client& cluster) {

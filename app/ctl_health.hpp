@@ -8,8 +8,10 @@
 
 namespace resalehub {
 
-/// Returns "well", or the sentence, for the name of each node. It is empty for an older version.
+/// Returns the sentence of each node that is sick, recovering or in maintenance, by its name.
 std::map<std::string, std::string> read_health_sentences(admin_client& cluster);
+/// Prints a line to standard error for each snapshot that is being sent.
+void print_snapshot_progress(admin_client& cluster);
 /// Returns a line for each node with an injected fault.
 std::string describe_node_faults(admin_client& cluster);
 /// Returns a sentence if the drain of this node leaves the partitions fewer replicas than they

@@ -31,7 +31,7 @@ namespace {
 
 constexpr milliseconds membership_check_interval{1000};
 constexpr milliseconds handover_poll_interval{10};
-constexpr milliseconds fault_poll_interval{5};
+constexpr milliseconds disk_poll_interval{5};
 constexpr milliseconds disk_check_interval{250};
 constexpr milliseconds purge_poll_interval{250};
 /// A damaged node waits this long for the cluster to take it as a new one.
@@ -496,7 +496,7 @@ void real_node::wait_for_injected_fault() const {
   const auto& faults = actors_->shared_context().faults;
   const auto synced_at = ports_.clock->steady_now();
   while (faults.delays_sync(synced_at) &&
-         has_stopped_.wait_for(fault_poll_interval) == std::future_status::timeout) {
+         has_stopped_.wait_for(disk_poll_interval) == std::future_status::timeout) {
   }
 }
 
@@ -604,9 +604,12 @@ void real_node::hand_over_leadership() {
 void real_node::stop() {
   if (stopped_.exchange(true) || !links_) return;
   if (actors_) {
-    // An orderly stop would wait for the disk without a limit.
-    if (const auto& writes = actors_->shared_context().writes; writes.is_hanging())
-      handle_storage_failure(describe_write_wait(options_.name, writes.wait()));
+    // An orderly stop would wait for the disk without a limit, so a late write must end first.
+    for (const auto& writes = actors_->shared_context().writes; writes.wait().count() > 0;) {
+      if (writes.is_hanging())
+        handle_storage_failure(describe_write_wait(options_.name, writes.wait()));
+      has_stopped_.wait_for(disk_poll_interval);
+    }
     stop_.set_value();
     tickers_.clear();
     caf::anon_send_exit(directory_writer_, caf::exit_reason::user_shutdown);

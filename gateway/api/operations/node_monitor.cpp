@@ -1,5 +1,6 @@
 #include "gateway/api/operations/node_monitor.hpp"
 
+#include <algorithm>
 #include <map>
 #include <tuple>
 
@@ -32,12 +33,16 @@ std::string node_monitor::not_ready_reason() const {
          std::to_string(running->disk_space().free_bytes) + " bytes are free.";
 }
 
-/// Strict clients of version 0.4.0 refuse a new field, but never got a 200 in these two states.
+/// Strict clients of version 0.4.0 refuse a new field, so it exists only for maintenance, and
+/// for a cut link, which made that version answer 503.
 std::string node_monitor::ready_remark() const {
   const auto health = node_.load()->admin().health();
   const auto& own = health->own();
-  return own.cause == ailment::maintenance || own.cause == ailment::missing_link ? own.sentence
-                                                                                 : "";
+  const bool lacks_running_peer = std::ranges::any_of(
+      health->nodes, [&](const auto& one) { return health->has_lost(one.first); });
+  const bool is_named = own.cause == ailment::maintenance ||
+                        (own.cause == ailment::missing_link && lacks_running_peer);
+  return is_named ? own.sentence : "";
 }
 
 std::string node_monitor::metrics_text() const {

@@ -35,6 +35,7 @@ def failing_ctl(node, *words):
 def test_a_slow_disk_is_named_everywhere_and_its_node_leads_again_afterwards(start_node):
     first, sick, _ = start_three(start_node, FAULTS)
     admin, sentence = owner(first), "n2: a sync of the disk takes "
+    assert ctl(first, "nodes").splitlines()[0].endswith("LABELS")
     ctl(first, "fault", "slow-disk", "n2", "--ms", 1000, "--seconds", 120)
     wait_for_states(first, "well", "slow_disk", "well")
     wait_for_leaderships(sick, 0)
@@ -105,7 +106,7 @@ def test_without_a_majority_ctl_shows_what_the_node_knows(start_node):
     for node in others:
         node.kill()
     wait_for_states(first, "missing_link", "unreachable", "unreachable")
-    for command, expected in [("nodes", "n1 cannot reach n3"), ("partitions", "n1,n2,n3"),
+    for command, expected in [("nodes", "n1 cannot reach n2, n3"), ("partitions", "n1,n2,n3"),
                               ("replicas", "follower")]:
         printed, error = failing_ctl(first, command)
         assert expected in printed and "may be outdated" in error
