@@ -178,7 +178,7 @@ bool node_actors::ready() const {
 std::string node_actors::describe_outage() const {
   const auto known = health();
   const auto& own = known->own();
-  const auto sentence = own.sentence + (own.sentence.ends_with('.') ? "" : ".");
+  auto sentence = own.sentence + (own.sentence.ends_with('.') ? "" : ".");
   if (own.cause == ailment::hanging_disk) return sentence + " Check its disk.";
   if (own.cause == ailment::wrong_clock || context_.turns_clients_away) return sentence;
   auto outage = describe_missing_leaders();

@@ -26,6 +26,12 @@ void return_to_forwarder(node_context& node, auto request) {
   caf::anon_send(to, std::move(request));
 }
 
+ailment grade_link_to(const cluster_health& health, node_number peer) {
+  const auto found = health.nodes.find(peer);
+  if (found == health.nodes.end()) return ailment::none;
+  return grade_link(health.own(), found->second, typical_trip_us(health));
+}
+
 replica_options replica_options_of(const node_actors_options& all, keys::partition_number number,
                                    const std::vector<node_number>& founders) {
   return {.partition = number,
@@ -496,6 +502,8 @@ void partition_actor::execute_replica_command(const replica_command& command) {
     case replica_command_kind::lead:
       if (!host_.is_leading() || handover_ || command.to == replica_.member()) return;
       if (!replica_.members().is_voter(command.to)) return;
+      // Over a bad link, the reports that made the controller choose that node may be very old.
+      if (grade_link_to(*node_.health(), node_of(command.to)) != ailment::none) return;
       begin_leadership_transfer(command.to);
       break;
   }
@@ -541,19 +549,13 @@ void partition_actor::hand_over_to_any_voter(const group_report& group, int harm
                                              node_number only) {
   if (!host_.is_leading() || handover_) return;
   const auto health = node_.health();
-  const auto typical_us = typical_trip_us(*health);
-  const auto grade_link_to = [&](node_number peer) {
-    const auto found = health->nodes.find(peer);
-    return found == health->nodes.end() ? ailment::none
-                                        : grade_link(health->own(), found->second, typical_us);
-  };
   std::map<std::pair<ailment, int>, std::vector<member_number>> voters_by_rank;
   for (const auto member : group.caught_up) {
     const auto node = node_of(member);
     const auto harm = harm_of(health->ailment_of(node));
     if (member != replica_.member() && group.members.is_voter(member) && harm < harm_limit &&
         (only == 0 || node == only) && !health->has_lost(node))
-      voters_by_rank[{grade_link_to(node), harm}].push_back(member);
+      voters_by_rank[{grade_link_to(*health, node), harm}].push_back(member);
   }
   if (voters_by_rank.empty()) return;
   auto& successors = voters_by_rank.begin()->second;

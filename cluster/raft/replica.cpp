@@ -216,7 +216,8 @@ void replica::tick(election_pace pace) {
   unapplied_mark_ticks_ = applied_ < search_mark_.index ? unapplied_mark_ticks_ + 1 : 0;
   stalled_ticks_ = is_leader() && committed_ < group_->last_index() ? stalled_ticks_ + 1 : 0;
   const auto shortest = options_.timing.election_ticks;
-  const bool needs_all = is_leader() || silent_ticks_ > leaderless_timeouts * shortest;
+  const bool needs_all =
+      (is_leader() && !leading_) || silent_ticks_ > leaderless_timeouts * shortest;
   election_ticks_ = std::max(shortest, needs_all ? pace.longest_ticks : pace.usual_ticks);
   tick_remainder_ += shortest;
   if (tick_remainder_ < election_ticks_) return group_->tick_heartbeats();

@@ -157,9 +157,9 @@ bool should_turn_clients_away(const cluster_health& health) {
   const auto& own = health.own();
   if (own.cause < ailment::slow_link || own.cause > ailment::missing_link) return false;
   const auto typical_us = typical_trip_us(health);
-  // Over slow links, the vitals of a well node may be missing.
-  std::size_t able =
-      own.cause == ailment::slow_link ? health.names.size() - health.nodes.size() : 0;
+  // A sick node may lack the vitals of well ones. A node that misses links may be the last to run.
+  const auto unknown = health.names.size() - health.nodes.size();
+  std::size_t able = own.cause == ailment::missing_link ? 0 : unknown;
   std::size_t badly_linked = 0;
   bool is_slowed = !concerns_links(own.cause);
   for (const auto& [node, other] : health.nodes) {
@@ -168,7 +168,7 @@ bool should_turn_clients_away(const cluster_health& health) {
     const bool is_link_bad = grade_link(own, other, typical_us) != ailment::none;
     able += may_lead || (concerns_links(other.cause) && !other.is_suspect);
     badly_linked += is_link_bad;
-    is_slowed = is_slowed || (may_lead && is_link_bad);
+    is_slowed = is_slowed || (other.cause == ailment::none && is_link_bad);
   }
   return (is_slowed || health.is_majority(badly_linked)) && health.is_majority(able);
 }

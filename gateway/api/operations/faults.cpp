@@ -81,13 +81,13 @@ result<node_fault> parse_node_fault(const node_fault_body& body, const cluster_h
 }
 
 handler_result set_node_fault(request_context& context, const node_fault_body& body) {
-  CO_TRY_VOID(require_faults(context));
   auto& cluster = *context.services().ports.cluster;
   const auto health = cluster.health();
   const auto named = std::ranges::find(health->names, context.path_parameters.at(0),
                                        [](const auto& one) { return one.second; });
   if (named == health->names.end())
     co_return problem{code::not_found, "The cluster has no node with this name."};
+  CO_TRY_VOID(require_faults(context));
   CO_TRY(fault, parse_node_fault(body, *health, named->first));
   if (health->has_lost(named->first))
     co_return problem{code::invalid_transition,
