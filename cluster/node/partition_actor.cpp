@@ -14,6 +14,8 @@ namespace {
 
 /// Ticks between two membership queries of a replica that has lost its leader.
 constexpr int membership_query_ticks = 20;
+/// A leader with bad links has this long to hand over, before it steps down without a successor.
+constexpr milliseconds badly_linked_leading_max{2000};
 
 problem partition_overloaded_problem() {
   return {code::overloaded, "this partition has too much work"};
@@ -521,23 +523,26 @@ void partition_actor::begin_shutdown_handover(handover_progress& progress) {
 /// The node does not wait for the controller, which may be this node, or out of its reach.
 void partition_actor::hand_over_if_unwell() {
   const ailment cause = node_.own_ailment;
+  badly_linked_ticks_ = concerns_links(cause) && replica_.is_leader() ? badly_linked_ticks_ + 1 : 0;
   if (cause == ailment::none || !replica_.is_leader()) return;
   if (cause == ailment::hanging_disk || node_.writes.is_hanging()) replica_.yield_to_faster_voter();
-  // A leader that reaches too few voters cannot yield, but its heartbeats prevent an election.
-  if (cause == ailment::hanging_disk && node_.writes.is_hanging() && can_others_elect())
-    return replica_.step_down();
+  // A transfer may fail over a bad link, while the heartbeats still prevent an election.
+  const bool is_overdue = (cause == ailment::hanging_disk && node_.writes.is_hanging()) ||
+                          node_.options.tick * badly_linked_ticks_ >= badly_linked_leading_max;
+  if (is_overdue && can_others_elect()) return replica_.step_down();
   // A stopping node may have been given its successor, see `begin_shutdown_handover`.
   if (cause != ailment::stopping)
     hand_over_to_any_voter(*replica_.make_group_report(), harm_of(cause));
 }
 
-/// Returns true if a majority of the voters runs, and can store a vote, without this node.
+/// Returns true if a majority of the voters is better off than this node, and can store a vote.
 bool partition_actor::can_others_elect() const {
   const auto health = node_.health();
   const auto& voters = replica_.members().voters;
   const auto able = std::ranges::count_if(voters, [&](member_number voter) {
     const auto found = health->nodes.find(node_of(voter));
-    return found != health->nodes.end() && found->second.cause < ailment::hanging_disk &&
+    return found != health->nodes.end() &&
+           harm_of(found->second.cause) < harm_of(health->own().cause) &&
            found->second.sync_us < write_watch::hanging_after.count() * 1000 / 2;
   });
   return 2 * static_cast<std::size_t>(able) > voters.size();

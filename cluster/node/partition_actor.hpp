@@ -200,6 +200,7 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   std::uint64_t requests_since_report_ = 0;
   std::size_t memory_shares_ = 0;  ///< `led_with_slots`, when the host last got its budget
   int leaderless_ticks_ = 0;
+  int badly_linked_ticks_ = 0;
   int ticks_without_work_ = 0;      ///< counted up to the election timeout
   std::optional<idle_state> idle_;  ///< as it was last reported
   /// Orders the constructor before `make_behavior`, which runs on another thread. CAF does so, too,

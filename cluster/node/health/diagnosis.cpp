@@ -32,19 +32,21 @@ std::optional<std::int64_t> median_of_peers(const cluster_health& health, Read r
   return values[values.size() / 2];
 }
 
-/// With `is_strict`, a link that is only half as bad counts, too.
+/// With `is_strict`, a link also counts if it is only half as bad, or if only one end says so. The
+/// vitals of a node with bad links arrive late.
 ailment grade(const node_vitals& one, const node_vitals& other, std::int64_t typical_us,
               bool is_strict) {
   const auto* there = one.link_to(other.node);
   const auto* back = other.link_to(one.node);
   if (there == nullptr || back == nullptr) return ailment::none;
-  if (std::min(there->breaks, back->breaks) + is_strict >= failing_breaks)
+  const auto of_both = [&](auto a, auto b) { return is_strict ? std::max(a, b) : std::min(a, b); };
+  if (of_both(there->breaks, back->breaks) + is_strict >= failing_breaks)
     return ailment::failing_link;
   if (!there->is_up && !back->is_up && !has_bug(bug::cut_link_ignored))
     return ailment::missing_link;
   const auto expected_us = std::max({typical_us, there->usual_us, back->usual_us});
   const auto limit_us = (slow_factor * expected_us + slow_trip_us_min) / (is_strict ? 2 : 1);
-  const bool is_slow = typical_us > 0 && std::min(there->trip_us, back->trip_us) > limit_us;
+  const bool is_slow = typical_us > 0 && of_both(there->trip_us, back->trip_us) > limit_us;
   return is_slow ? ailment::slow_link : ailment::none;
 }
 
