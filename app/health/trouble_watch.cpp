@@ -170,7 +170,7 @@ void trouble_watch::probe_other_nodes() {
   report_.results.push_back(probe_nodes(*health));
 }
 
-/// A restart is over within the usual interval, and nobody needs to hear of it. A sickness is not.
+/// Reports sick nodes within seconds. Missing nodes wait for `run_probes`, as they may restart.
 void trouble_watch::report_sick_nodes() {
   if (serves_copy || !node_.leads(0)) return;
   const auto health = node_.admin().health();

@@ -42,7 +42,7 @@ constexpr bool takes_new_replicas(ailment cause) {
   return cause != ailment::indexing && cause < ailment::little_space;
 }
 
-/// What a node has measured on its link to one peer.
+/// The measurements of one node for its link to one peer.
 struct link_reading {
   node_number peer = 0;
   bool is_up = false;

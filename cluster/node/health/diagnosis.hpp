@@ -11,7 +11,7 @@
 
 namespace resalehub {
 
-/// What one node knows about the health of its cluster.
+/// The health of all nodes of a cluster, as one of them knows it.
 struct cluster_health {
   node_number self = 0;
   std::map<node_number, std::string> names = {};  ///< of all nodes that were not removed
