@@ -244,13 +244,14 @@ add_library(resalehub_gateway STATIC
   api/office/module.cpp
   api/operations/backups.cpp
   api/operations/cluster_admin.cpp
+  api/operations/cluster_state.cpp
   api/operations/documentation.cpp
   api/operations/entity_trace.cpp
   api/operations/faults.cpp
-  api/operations/node_health.cpp
   api/operations/founded_cluster.cpp
   api/operations/machine_setup.cpp
   api/operations/monitoring.cpp
+  api/operations/node_health.cpp
   api/operations/node_monitor.cpp
   api/operations/old_metric_names.cpp
   api/operations/restore.cpp
