@@ -44,7 +44,7 @@ caf::behavior peer_router_actor::make_behavior() {
             // valid.
             if (hint.node == 0) leaders_.clear_leader(hint.partition, node_.options.self);
             learn_leader(hint);
-            count_partitions_with_leader();
+            publish_new_leaders();
             if (hint.node == node_.options.self)
               send_to_all(leadership_announcement{.partitions = {hint},
                                                   .map_version = roster_.map.version,
@@ -122,7 +122,9 @@ void peer_router_actor::tick() {
   tick_partitions();
   for (const auto& one : node_.forwarders)
     if (one.needs_ticks) caf::anon_send(one.actor, forwarder_tick{});
-  count_partitions_with_leader();
+  // A transfer of a leadership takes less than a tick, and must not make the node unready.
+  const auto led = count_partitions_with_leader();
+  node_.partitions_with_leader = std::max(led, std::exchange(led_at_last_tick_, led));
   pushes_.tick();
   divide_entity_memory();
   formats_[node_.options.self] = node_.own_format_report();
@@ -170,7 +172,7 @@ void peer_router_actor::divide_entity_memory() {
   for (const auto& partition : node_.partitions) caf::anon_send(partition, partition_flush{});
 }
 
-void peer_router_actor::count_partitions_with_leader() {
+std::uint32_t peer_router_actor::count_partitions_with_leader() const {
   std::uint32_t count = 0;
   // Chat partitions always count: their outage must not take all nodes out of the load balancer.
   const auto map = node_.map.current();
@@ -179,7 +181,13 @@ void peer_router_actor::count_partitions_with_leader() {
     count += leader == node_.options.self || connected_.contains(leader) ||
              node_.options.parts.is_chat(map->ranges[p].first);
   }
-  node_.partitions_with_leader.store(count, std::memory_order_relaxed);
+  return count;
+}
+
+/// Only a tick lowers the number.
+void peer_router_actor::publish_new_leaders() {
+  if (const auto led = count_partitions_with_leader(); led > node_.partitions_with_leader)
+    node_.partitions_with_leader = led;
 }
 
 cluster_status peer_router_actor::current_cluster_status() const {
@@ -287,7 +295,7 @@ void peer_router_actor::update_map(const partition_map& newer) {
   node_.spawn_missing_partitions(newer);
   leaders_.grow_to(newer.group_count());
   node_.map.update(newer);
-  count_partitions_with_leader();
+  publish_new_leaders();
   for (const auto& partition : node_.partitions) caf::anon_send(partition, partition_flush{});
   pushes_.note_loss();  // those of the target may overtake the last ones of the source
   if (newer.move) node_.send_to_forwarders(slots_switched{newer.move->target});

@@ -90,7 +90,8 @@ class peer_router_actor : public caf::event_based_actor {
   void update_sleep();
   void advance_format_gate();
   void divide_entity_memory();
-  void count_partitions_with_leader();
+  std::uint32_t count_partitions_with_leader() const;
+  void publish_new_leaders();
   cluster_status current_cluster_status() const;
 
   // -- messages of other nodes: one function for each alternative of node_message -----------------
@@ -124,6 +125,7 @@ class peer_router_actor : public caf::event_based_actor {
   std::map<node_number, node_load> peer_loads_;
   health_watch health_{node_};
   node_number cut_peer_ = 0;  ///< an injected fault keeps this node from connecting to that one
+  std::uint32_t led_at_last_tick_ = 0;  ///< the partitions that had a leader then
   roster roster_;
   format_reports formats_;  ///< of this node and connected ones
   std::set<node_number> connected_;

@@ -51,7 +51,9 @@ void link_meter::note_break(std::int64_t now_us) {
 }
 
 link_reading link_meter::read(node_number peer, std::int64_t now_us) const {
-  const bool is_calm = breaks_us_.empty() || now_us - breaks_us_.back() > calm_us;
+  // A silence is noted only at its end, so an open link is calm only until its last announcement.
+  const auto known_until_us = is_up_ ? arrived_us_ : now_us;
+  const bool is_calm = breaks_us_.empty() || known_until_us - breaks_us_.back() > calm_us;
   return {.peer = peer,
           .is_up = is_up_,
           .trip_us = trips_.median(),

@@ -224,6 +224,16 @@ TEST_CASE("a node in maintenance leads nothing, also after a restart, and keeps 
       "n1 leads again", [&] { return bank.leaderships(1) > 0; }, 5s);
 }
 
+TEST_CASE("all nodes stay ready while leaderships are transferred") {
+  watched_bank bank;
+  bank.set_maintenance(1, true);
+  for (auto left = 3000ms; left > 0ms; left -= 1ms) {
+    bank.run_for(1ms);
+    for (const auto at : bank.all.list()) REQUIRE(bank.node(at).ready());
+  }
+  CHECK(bank.leaderships(1) == 0);
+}
+
 TEST_CASE("a node in maintenance takes over from a sick one if no other can") {
   watched_bank bank;
   bank.set_maintenance(1, true);
