@@ -2,9 +2,10 @@
 import createClient from 'openapi-fetch';
 
 import { currentTexts } from '../texts/language';
+import { fetchWhenAdmitted, pause, spread } from './busy';
 import { factorPrompt, proofPrompt, workPrompt } from './prompts';
 import type { paths } from './schema';
-import { fetchWithSession, hasProblem } from './session';
+import { hasProblem } from './session';
 
 export interface FieldProblem {
   pointer: string;
@@ -18,6 +19,9 @@ export const isWeakPassword = ({ pointer, code }: FieldProblem) =>
 
 /** A refusal by the API (RFC 9457), or a request that got no response: then `code` is `unreachable`. */
 export class Problem extends Error {
+  /** A request with an idempotency key may have taken effect. Only its repetition can tell. */
+  isOutcomeUnknown = false;
+
   constructor(
     readonly status: number,
     readonly code: string,
@@ -32,8 +36,8 @@ export class Problem extends Error {
 /** Pass as `params.header` to calls that need an idempotency key. `send` fills in the key. */
 export const keyed = { 'Idempotency-Key': 'auto' };
 
-const waitsMs = [300, 700, 1500, 3000, 5000];
-const unanswered = new Set([408, 429, 500, 502, 503, 504]);
+const waitsMs = [200, 500, 1000, 2000, 3500];
+const unanswered = new Set([408, 500, 502, 503, 504]);
 
 function randomKey(): string {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -46,31 +50,63 @@ const memoryStorage = {
   removeItem: (name: string) => keysInMemory.delete(name),
 };
 
+let refusal: string | undefined;
+/** Describes the latest request that failed, for a message to support. */
+export const lastRefusal = () => refusal;
+
+type ProblemBody = Partial<Problem> & { retry_after_ms?: number };
+
+function problemOf(response: Response, error: unknown): Problem {
+  const body = (typeof error === 'object' && error !== null ? error : {}) as ProblemBody;
+  const meta = { ...body.meta, retry_after_ms: body.retry_after_ms };
+  refusal = `${new Date().toISOString()} ${new URL(response.url, location.origin).pathname}: ${body.code ?? response.status}`;
+  return new Problem(response.status, body.code ?? 'internal', body.detail, body.errors, meta);
+}
+
+/**
+ * `final`: the response holds for all attempts with this key. `refused`: this attempt had no effect, but the server
+ * has not looked for an earlier one. `unknown`: this attempt may have had an effect.
+ */
+async function judgeAttempt(response?: Response): Promise<{ outcome: 'final' | 'refused' | 'unknown'; why?: Problem }> {
+  if (!response) return { outcome: 'unknown', why: new Problem(0, 'unreachable') };
+  if (response.ok || response.headers.has('Idempotent-Replayed')) return { outcome: 'final' };
+  const body: unknown = await response
+    .clone()
+    .json()
+    .catch(() => undefined);
+  const why = problemOf(response, body);
+  // A limit with a reason is a rule of the market, which comes after the search for the key.
+  const isLimited = why.status === 429 && !why.meta.reason;
+  if (isLimited || why.status === 401 || ['overloaded', 'work_required'].includes(why.code))
+    return { outcome: 'refused', why };
+  return { outcome: unanswered.has(why.status) || why.code === 'idempotency_in_progress' ? 'unknown' : 'final', why };
+}
+
 /**
  * Sends a request with an idempotency key until there is a final response. The key stays in the session storage
- * until then, so the same request after a reload of the page continues the first one.
+ * while the outcome is unknown, so the same request after a reload of the page continues the first one.
  */
 async function sendKeyed(request: Request): Promise<Response> {
   const path = new URL(request.url).pathname;
   const name = `key ${path} ${await request.clone().text()}`;
   // The name contains the body, and browsers write the session storage to disk: credentials stay in memory.
   const storage = path.startsWith('/v1/auth/') || name.includes('password":') ? memoryStorage : sessionStorage;
-  const key = storage.getItem(name) ?? randomKey();
+  const earlierKey = storage.getItem(name);
+  const key = earlierKey ?? randomKey();
   storage.setItem(name, key);
   request.headers.set('Idempotency-Key', key);
   for (let attempt = 0; ; ++attempt) {
-    const response = await fetchWithSession(request).catch(() => undefined);
-    const isFinal =
-      response && !unanswered.has(response.status) && !(await hasProblem(response, 'idempotency_in_progress'));
-    // An earlier attempt with a proof of work may have succeeded, so that refusal keeps the key.
-    if (isFinal && response.status !== 401 && !(await hasProblem(response, 'work_required'))) storage.removeItem(name);
-    if (isFinal || response?.status === 429) return response;
-    const wait = waitsMs[attempt];
-    if (wait === undefined) {
-      if (response) return response;
-      throw new Problem(0, 'unreachable');
+    const response = await fetchWhenAdmitted(request).catch(() => undefined);
+    const { outcome, why } = await judgeAttempt(response);
+    if (outcome === 'final' || (outcome === 'refused' && attempt === 0 && !earlierKey)) {
+      storage.removeItem(name);
+      return response!;
     }
-    await new Promise((resolve) => setTimeout(resolve, wait));
+    // The caller asks the person for a proof of work or a sign-in, and comes back with the same key.
+    if (why!.status === 401 || why!.code === 'work_required') return response!;
+    const waitMs = outcome === 'unknown' ? waitsMs[attempt] : undefined;
+    if (waitMs === undefined) throw Object.assign(why!, { isOutcomeUnknown: true });
+    await pause(spread(waitMs));
   }
 }
 
@@ -81,7 +117,7 @@ export const serverNow = () => Date.now() + clockOffsetMs;
 async function send(request: Request): Promise<Response> {
   if (request.headers.get('Idempotency-Key') === 'auto') return sendKeyed(request);
   try {
-    const response = await fetchWithSession(request);
+    const response = await fetchWhenAdmitted(request);
     const date = response.headers.get('Date');
     const offset = Date.parse(date ?? '') - Date.now();
     clockOffsetMs = Math.abs(offset) > 3000 ? offset : 0; // the header has whole seconds
@@ -119,10 +155,6 @@ api.use({
   },
 });
 
-let refusal: string | undefined;
-/** Describes the latest request that failed, for a message to support. */
-export const lastRefusal = () => refusal;
-
 /** A person whose account is deleted has an empty name in all responses. */
 export function nameDeletedPeople(value: unknown) {
   if (typeof value !== 'object' || value === null) return;
@@ -135,10 +167,5 @@ export async function bodyOf<T>(call: Promise<{ data?: T; error?: unknown; respo
   const { data, error, response } = await call;
   nameDeletedPeople(data);
   if (response.ok) return data as T;
-  const body = (typeof error === 'object' && error !== null ? error : {}) as Partial<Problem> & {
-    retry_after_ms?: number;
-  };
-  const meta = { ...body.meta, retry_after_ms: body.retry_after_ms };
-  refusal = `${new Date().toISOString()} ${new URL(response.url, location.origin).pathname}: ${body.code ?? response.status}`;
-  throw new Problem(response.status, body.code ?? 'internal', body.detail, body.errors, meta);
+  throw problemOf(response, error);
 }

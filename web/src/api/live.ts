@@ -86,9 +86,10 @@ function disconnect() {
   socket = undefined;
   setReady(false);
 }
+/** All sockets of a node close at once, and each new one loads several lists. So they spread over seconds. */
 function reconnectLater() {
   clearTimeout(timer);
-  timer = setTimeout(connect, Math.min(500 * 2 ** failures++, 15_000) * (0.7 + Math.random() * 0.6));
+  timer = setTimeout(connect, 300 + Math.random() * Math.min(4000 * 2 ** failures++, 20_000));
 }
 
 onSessionChange(() => void connect());

@@ -3,6 +3,7 @@ import { type InfiniteData, QueryClient, useInfiniteQuery, useQuery } from '@tan
 import { useState } from 'react';
 import { useSearchParams } from 'react-router-dom';
 
+import { spread } from './busy';
 import { findCart } from './cart';
 import { api, bodyOf, Problem } from './client';
 import { useLive } from './live';
@@ -18,15 +19,18 @@ export function withLoadedData(render: () => void) {
   keepsLoadedData = false;
 }
 
+/** A refusal is final, and the client has already repeated a request that met a busy market. */
+const isWorthRepeating = (error: Error) =>
+  !(error instanceof Problem) || error.status === 0 || (error.status >= 500 && error.code !== 'overloaded');
+
 export const queryClient = new QueryClient({
   defaultOptions: {
     queries: {
       staleTime: 10_000,
       gcTime: 30 * 60_000,
       refetchOnMount: () => !keepsLoadedData,
-      // A refusal is final; a server that cannot be reached or is overloaded is asked again.
-      retry: (count, error) => count < 4 && (!(error instanceof Problem) || error.status === 0 || error.status >= 500),
-      retryDelay: (attempt) => Math.min(400 * 2 ** attempt, 5000),
+      retry: (count, error) => count < 4 && isWorthRepeating(error),
+      retryDelay: (attempt) => spread(Math.min(300 * 2 ** attempt, 3500)),
     },
   },
 });

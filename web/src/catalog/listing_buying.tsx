@@ -13,6 +13,7 @@ import { BuyAtOnce, type Choices, useChoices } from '../trade/buy_at_once';
 import { conversationAbout, conversationAfterOffer } from '../trade/conversation';
 import { OfferDetails } from '../trade/offer_card';
 import { isAgreed, useOpenOffer } from '../trade/offer_query';
+import { UnknownPayment, usePaymentRequest } from '../trade/payment_request';
 import { useDeclaration } from '../trade/seller_kind';
 import { useAction } from '../ui/action';
 import { useAfterSignIn } from '../ui/after_sign_in';
@@ -80,11 +81,16 @@ export function Buying({ listing, quantity, setQuantity }: BuyingProps) {
   const { choices, isLoading } = useChoices(listing, quantity);
   const seller_kind = useDeclaration(listing.seller_id)?.kind;
 
+  const unpaid = { ...body, buyer_price: listing.buyer_price, seller_kind };
+  function paidWith({ address, method, total }: Choices) {
+    const complete = { payment_method: method, expected_total: total, check_parcels: address && true };
+    return { ...unpaid, address, complete };
+  }
+  type Wanted = typeof unpaid & Partial<ReturnType<typeof paidWith>>;
+
   /** Returns the id of the new checkout. */
-  async function start(paid?: Choices): Promise<string> {
-    const check_parcels = paid?.address && true;
-    const complete = paid && { payment_method: paid.method, expected_total: paid.total, check_parcels };
-    const wanted = { ...body, buyer_price: listing.buyer_price, seller_kind, address: paid?.address, complete };
+  async function start(wanted: Wanted): Promise<string> {
+    const paid = wanted.complete;
     try {
       return (await bodyOf(api.POST('/v1/checkouts', { params: { header: keyed }, body: wanted }))).id;
     } catch (error) {
@@ -95,9 +101,9 @@ export function Buying({ listing, quantity, setQuantity }: BuyingProps) {
         return error.meta.checkout_id as string;
       }
       // During an upgrade, the cluster cannot start and pay in one request yet.
-      if (paid && ['invalid_transition', 'unknown_field'].includes(error.code)) return start();
+      if (paid && ['invalid_transition', 'unknown_field'].includes(error.code)) return start(unpaid);
       // The page of the checkout asks for the part of the address that the carrier lacks.
-      if (paid && error.meta.reason === 'parcel_refused') return start();
+      if (paid && error.meta.reason === 'parcel_refused') return start(unpaid);
       // A change of fees, postage or discounts sends no live message, so the page may still show the old price.
       if (error.code === 'price_changed')
         await Promise.all([reload('listing', listing.id), reload('listing delivery'), reload('quote')]);
@@ -105,10 +111,13 @@ export function Buying({ listing, quantity, setQuantity }: BuyingProps) {
       throw error;
     }
   }
-  const buy = useAction(async (paid: Choices | undefined) => {
-    navigate(`/checkouts/${await start(paid)}`);
-    if (paid) void reload('orders');
+  const checkOut = useAction(async () => navigate(`/checkouts/${await start(unpaid)}`));
+  const pay = usePaymentRequest(listing.id, async (wanted: Wanted) => {
+    navigate(`/checkouts/${await start(wanted)}`);
+    void reload('orders');
   });
+  const isPending = checkOut.isPending || pay.isPending;
+  const error = checkOut.error ?? pay.error;
   const addToCart = useAction(async () => {
     const cart = await openCart();
     const params = { path: { id: cart.id }, header: keyed };
@@ -123,12 +132,12 @@ export function Buying({ listing, quantity, setQuantity }: BuyingProps) {
   const startOffer = useAfterSignIn(`offer ${listing.id}`, () => (isOffering ? showOfferForm() : setOffering(true)));
   const offer = useOpenOffer(listing).data;
   const isYours = !!offer && isAgreed(offer);
-  const needsCheckout = isBuying && !isLoading && !buy.isPending && (!choices || isYours);
+  const needsCheckout = isBuying && !isLoading && !isPending && !pay.repeat && (!choices || isYours);
   useEffect(() => {
     if (!needsCheckout) return;
     setBuying(false);
-    buy.run(undefined);
-  }, [needsCheckout, buy]);
+    checkOut.run();
+  }, [needsCheckout, checkOut]);
 
   const isOnSale = listing.status === 'published' && listing.available > 0;
   const checkouts = useQuery({
@@ -141,12 +150,19 @@ export function Buying({ listing, quantity, setQuantity }: BuyingProps) {
     ({ status, lines }) => status === 'reserved' && lines.some((line) => line.listing_id === listing.id),
   );
   const canContinue = !!own && !isOnSale && !isYours;
-  const hasBar = isOnSale || canContinue || !!buy.error;
+  const hasBar = isOnSale || canContinue || !!error;
+  if (pay.repeat) {
+    return (
+      <div className="buy-bar">
+        <UnknownPayment onRepeat={pay.repeat} isPending={pay.isPending} />
+      </div>
+    );
+  }
   return (
     <>
       {hasBar && (
         <div className="buy-bar">
-          {!isBuying && <ProblemNote error={buy.error} />}
+          {!isBuying && <ProblemNote error={error} />}
           {canContinue && (
             <Link className="button primary" to={`/checkouts/${own.id}`}>
               {t.listing.continue}
@@ -159,7 +175,7 @@ export function Buying({ listing, quantity, setQuantity }: BuyingProps) {
             <Button
               kind={isYours ? 'secondary' : 'primary'}
               onPress={() => startBuying()}
-              isPending={isBuying ? isLoading : buy.isPending}
+              isPending={isBuying ? isLoading : isPending}
             >
               {t.listing.buy}
             </Button>
@@ -181,10 +197,13 @@ export function Buying({ listing, quantity, setQuantity }: BuyingProps) {
           choices={choices}
           listing={listing}
           quantity={quantity}
-          isPending={buy.isPending}
-          error={buy.error}
-          onBuy={() => buy.run(choices)}
-          onCheckOut={() => buy.run(undefined)}
+          isPending={isPending}
+          error={error}
+          onBuy={() => {
+            checkOut.reset();
+            pay.start(paidWith(choices));
+          }}
+          onCheckOut={() => checkOut.run()}
           onClose={() => setBuying(false)}
         />
       )}

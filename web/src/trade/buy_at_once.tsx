@@ -17,6 +17,7 @@ import { Icon } from '../ui/icons';
 import { ProblemNote } from '../ui/problem';
 import { lastMethod } from './last_method';
 import { OrderTerms, OrderWords } from './order_button';
+import { BusyNote } from './payment_request';
 import { listingsQuote, type Quote } from './quote';
 import { SellerNote, useDeclaration } from './seller_kind';
 
@@ -115,6 +116,7 @@ export function BuyAtOnce({
       <SellerNote seller={listing.seller_id} />
       <OrderTerms sellers={[listing.seller_id]} />
       <ProblemNote error={error} />
+      <BusyNote />
       <dl className="totals" aria-live="polite">
         {rows.map(([name, value]) => (
           <div key={name} className={name === t.cart.total ? 'total' : undefined}>

@@ -26,6 +26,7 @@ import { type PaymentEntry, PaymentForm, stripeKey } from './checkout_card';
 import { SecondStep } from './checkout_second_step';
 import { keepMethod, methods } from './last_method';
 import { OrderTerms, OrderWords } from './order_button';
+import { UnknownPayment, usePaymentRequest } from './payment_request';
 import { CheckoutSellers } from './seller_kind';
 import { TestCards } from './test_cards';
 import { Totals } from './totals';
@@ -94,36 +95,26 @@ function Steps({ checkout }: { checkout: Checkout }) {
     if (isOpen) startReserving();
   }, [isOpen, startReserving]);
 
-  // The chosen method stays in the session storage while it is being paid, so that a reloaded page continues.
-  const paying = `paying ${checkout.id}`;
-  const pay = useAction(async (payment_method: string) => {
+  const pay = usePaymentRequest(checkout.id, async (payment_method: string) => {
     const body = payment_method === noPayment ? {} : { payment_method };
-    sessionStorage.setItem(paying, payment_method);
     setTimeout(reload, 1000); // shows that the payment has begun
     try {
       show(await bodyOf(api.POST('/v1/checkouts/{id}/complete', { params, body })));
       if (me) keepMethod(me.id, payment_method);
       void client.invalidateQueries({ queryKey: ['cart'] });
       void client.invalidateQueries({ queryKey: ['orders'] });
-      sessionStorage.removeItem(paying);
     } catch (error) {
-      if (error instanceof Problem && error.status > 0 && error.status < 500) sessionStorage.removeItem(paying);
       if (isParcelRefusal(error)) return noteParcelRefusal(error as Problem);
       await reload();
       throw error;
     }
   });
-  const { run: startPaying } = pay;
-  useEffect(() => {
-    const method = sessionStorage.getItem(paying);
-    if (method) startPaying(method);
-  }, [paying, startPaying]);
 
   const extend = useAction(async () =>
     show(await bodyOf(api.POST('/v1/checkouts/{id}/extend', { params: { path: params.path }, body: {} }))),
   );
   const cancel = useAction(async () => {
-    sessionStorage.removeItem(paying);
+    pay.forget();
     show(await bodyOf(api.DELETE('/v1/checkouts/{id}', { params: { path: params.path } })));
   });
 
@@ -165,16 +156,20 @@ function Steps({ checkout }: { checkout: Checkout }) {
         <Countdown until={checkout.reservation_expires_at!} onEnd={reload} onExtend={() => extend.run()} />
       )}
       <ProblemNote error={extend.error} />
-      {!checkout.payment_id && <Shipping checkout={checkout} checks={checks} onChange={show} onEdit={setEditing} />}
+      {!checkout.payment_id && !pay.repeat && (
+        <Shipping checkout={checkout} checks={checks} onChange={show} onEdit={setEditing} />
+      )}
       {checkout.payment_id ? (
         <SecondStep id={checkout.payment_id} onChange={reload} />
+      ) : pay.repeat ? (
+        <UnknownPayment onRepeat={pay.repeat} isPending={pay.isPending} />
       ) : (
         <Payment
           checkout={checkout}
           obstacle={deliveryObstacle(t, checkout, checks, isEditing)}
           isPending={pay.isPending}
           error={pay.error}
-          onPay={startPaying}
+          onPay={pay.start}
         />
       )}
       <Button kind="plain" onPress={() => cancel.run()} isPending={cancel.isPending}>

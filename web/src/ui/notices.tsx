@@ -2,6 +2,7 @@
 import { useSyncExternalStore } from 'react';
 import { Link } from 'react-router-dom';
 
+import { useIsMarketBusy } from '../api/busy';
 import { useTexts } from '../texts/language';
 import { Button } from './button';
 import { Icon } from './icons';
@@ -33,8 +34,10 @@ export function Notices() {
     },
     () => notice,
   );
+  const isBusy = useIsMarketBusy();
   return (
     <div className="notices" role="status">
+      {isBusy && !current && <div className="notice lasting">{t.states.busy}</div>}
       {current && (
         <div className="notice">
           <span>{current.text}</span>
