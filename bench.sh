@@ -2,7 +2,8 @@
 # Runs benchmarks. Where possible, each figure is printed beside an upper limit that was measured in
 # the same run, such as RocksDB without Resale Hub.
 #
-#   ./bench.sh            all but `moving` and `endurance`; prints a table and writes JSON to bench/results/
+#   ./bench.sh            all but `moving`, `overload` and `endurance`; prints a table and writes JSON
+#                         to bench/results/
 #   ./bench.sh NAME...    some of them
 #   ./bench.sh --list     list the benchmarks
 #   ./bench.sh NAME... --against PATH

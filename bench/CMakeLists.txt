@@ -15,8 +15,10 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   cluster_scale.cpp
   commits.cpp
   comparison.cpp
+  connection.cpp
   consumer.cpp
   crawlers.cpp
+  crowd.cpp
   endurance.cpp
   harness.cpp
   cluster_checks.cpp
@@ -32,6 +34,7 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   others/postgres.cpp
   others/postgres_client.cpp
   others/purchase_sql.cpp
+  overload.cpp
   pages.cpp
   process.cpp
   readers.cpp

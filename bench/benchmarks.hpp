@@ -42,6 +42,8 @@ void measure_cluster_join(const settings& all, report& into);
 void measure_cluster_recovery(const settings& all, report& into);
 void measure_moving_to_node(const settings& all, report& into);
 void measure_moving_to_cluster(const settings& all, report& into);
+void measure_overload_of_node(const settings& all, report& into);
+void measure_overload_of_cluster(const settings& all, report& into);
 void measure_endurance(const settings& all, report& into);
 
 }  // namespace resalehub::bench

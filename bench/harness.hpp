@@ -31,6 +31,7 @@ struct settings {
   /// "name=value" for the server; override those of the benchmark.
   std::vector<std::string> options;
   double endurance_s = 1800;
+  double overload_s = 60;
   /// True with --against, where benchmarks start neither etcd nor PostgreSQL.
   bool compares_programs = false;
   /// Call this before each round. With --against, it may let the other program measure first.

@@ -8,12 +8,12 @@
 
 #include <algorithm>
 #include <bit>
-#include <charconv>
 #include <chrono>
 #include <deque>
 #include <stdexcept>
-#include <utility>
 #include <vector>
+
+#include "bench/connection.hpp"
 
 namespace resalehub::bench {
 
@@ -81,85 +81,6 @@ namespace {
 
 constexpr std::int64_t time_limit_ns = 30'000'000'000;  ///< for one response
 
-/// A connection with its current request and the part of the response that has arrived.
-class client {
- public:
-  explicit client(int socket) : socket_(socket) {}
-  client(client&& from) noexcept : socket_(std::exchange(from.socket_, -1)) {}
-  ~client() {
-    if (socket_ >= 0) ::close(socket_);
-  }
-
-  int socket() const { return socket_; }
-  bool waiting() const { return sent_ns_ != 0; }
-  void stop_waiting() { sent_ns_ = 0; }
-  std::int64_t sent_ns() const { return sent_ns_; }
-
-  /// Sends the request in `out`.
-  void send_now();
-  /// Sends it again without resetting its latency.
-  void send_again();
-  /// Returns true when the response is complete. `answer` is then valid until the next send.
-  bool receive(reply& answer);
-
-  std::string out;
-
- private:
-  bool parse(reply& answer);
-
-  int socket_;
-  std::int64_t sent_ns_ = 0;
-  std::string in_ = std::string(16 * 1024, '\0');
-  std::size_t filled_ = 0;
-  std::size_t head_size_ = 0;
-  std::size_t body_size_ = 0;
-};
-
-void client::send_now() {
-  sent_ns_ = now_ns();
-  send_again();
-}
-
-void client::send_again() {
-  filled_ = head_size_ = 0;
-  // Does not block, because a request is much smaller than the socket's buffer.
-  if (::send(socket_, out.data(), out.size(), MSG_NOSIGNAL) != static_cast<ssize_t>(out.size()))
-    throw std::runtime_error("the server closed a connection");
-}
-
-bool client::receive(reply& answer) {
-  if (filled_ == in_.size()) in_.resize(2 * in_.size());
-  const auto count = ::recv(socket_, in_.data() + filled_, in_.size() - filled_, MSG_DONTWAIT);
-  if (count == 0) throw std::runtime_error("the server closed a connection");
-  if (count < 0) return false;
-  filled_ += static_cast<std::size_t>(count);
-  if (!parse(answer)) return false;
-  answer.took_ns = now_ns() - sent_ns_;
-  return true;
-}
-
-bool client::parse(reply& answer) {
-  const std::string_view bytes(in_.data(), filled_);
-  if (head_size_ == 0) {
-    const auto end = bytes.find("\r\n\r\n");
-    if (end == bytes.npos) return false;
-    head_size_ = end + 4;
-    body_size_ = 0;
-    constexpr std::string_view name = "\r\nContent-Length: ";
-    auto at = bytes.substr(0, end).find(name);
-    if (at == bytes.npos) at = bytes.substr(0, end).find("\r\ncontent-length: ");  // Meilisearch
-    if (at != bytes.npos)
-      std::from_chars(bytes.data() + at + name.size(), bytes.data() + end, body_size_);
-  }
-  if (filled_ < head_size_ + body_size_) return false;
-  if (filled_ > head_size_ + body_size_ || !bytes.starts_with("HTTP/1.1 "))
-    throw std::runtime_error("a response is not HTTP/1.1 with a Content-Length");
-  std::from_chars(bytes.data() + 9, bytes.data() + 12, answer.status);
-  answer.head = bytes.substr(0, head_size_);
-  answer.body = bytes.substr(head_size_, body_size_);
-  return true;
-}
-
 /// The connections of a run and its results.
 class load_run {
  public:
@@ -188,7 +109,7 @@ class load_run {
 
   const script& script_;
   int epoll_;
-  std::vector<client> clients_;
+  std::vector<connection> clients_;
   std::size_t waiting_ = 0;
   bool timed_ = false;
   std::int64_t begin_ns_ = 0, end_ns_ = 0;

@@ -86,6 +86,10 @@ constexpr benchmark benchmarks[] = {
      measure_moving_to_node, true},
     {"moving.cluster", "the same on three nodes; runs only if named", measure_moving_to_cluster,
      true},
+    {"overload.node", "purchases offered at up to ten times the capacity; runs only if named",
+     measure_overload_of_node, true},
+    {"overload.cluster", "the same on three nodes; runs only if named", measure_overload_of_cluster,
+     true},
     {"endurance", "30 minutes of purchases on three nodes, by the minute; runs only if named",
      measure_endurance, true},
 };
@@ -130,9 +134,10 @@ int main(int count, char** arguments) {
   std::vector<std::string> names;
   std::filesystem::path results = "bench/results", old_binary;
   bool list = false;
-  app.add_option("name", names,
-                 "benchmarks to run, or `cluster` for all of that group; default: all but `moving` "
-                 "and `endurance`");
+  app.add_option(
+      "name", names,
+      "benchmarks to run, or `cluster` for all of that group; default: all but `moving`, "
+      "`overload` and `endurance`");
   app.add_flag("--list", list, "list the benchmarks and exit");
   app.add_option("--programs", all.programs, "build directory with the programs")->required();
   app.add_option("--directory", all.directory, "directory for temporary data")->required();
@@ -143,6 +148,9 @@ int main(int count, char** arguments) {
   app.add_option("--endurance-seconds", all.endurance_s, "duration of `endurance`")
       ->capture_default_str()
       ->check(CLI::Range(1.0, 36000.0));
+  app.add_option("--overload-seconds", all.overload_s, "duration of each rate of `overload`")
+      ->capture_default_str()
+      ->check(CLI::Range(1.0, 3600.0));
   app.add_option("--rounds", all.rounds, "number of rounds; the median is reported")
       ->capture_default_str()
       ->check(CLI::Range(1, 99));

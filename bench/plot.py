@@ -3,6 +3,7 @@
 import argparse
 import json
 import pathlib
+import re
 
 import matplotlib
 from matplotlib.figure import Figure
@@ -64,6 +65,26 @@ def draw_scale(result: dict) -> Figure:
     return image
 
 
+def draw_overload(result: dict) -> Figure:
+    """Draws successes and their latency by the offered rate; with --against, of both programs."""
+    image = Figure(figsize=(7, 2.8), layout="constrained")
+    titles = {"rate": "purchases per second", "p99": "99th percentile of those, ms"}
+    for axes, (kind, title) in zip(image.subplots(1, 2), titles.items()):
+        lines: dict[str, dict[float, float]] = {"new": {}, "old": {}}
+        for one in result["figures"]:
+            if found := re.fullmatch(rf"overload\.{kind}_x([\d.]+)", one["name"]):
+                values = one["details"] if one["unit"] == "new/old" else {"new": one["value"]}
+                for name in lines.keys() & values.keys():
+                    lines[name][float(found[1])] = values[name]
+        for (name, line), colour in zip(lines.items(), (MEASURED_COLOUR, REFERENCE_COLOUR)):
+            if line:
+                axes.plot(list(line), list(line.values()), "o-", color=colour, label=name)
+        axes.set(title=title, xlabel="offered, times the capacity", ylim=(0, None))
+        if lines["old"]:
+            axes.legend(frameon=False)
+    return image
+
+
 def main():
     parser = argparse.ArgumentParser(prog="./bench.sh --plot", description=__doc__)
     parser.add_argument("--results", type=pathlib.Path, default="bench/results")
@@ -80,7 +101,8 @@ def main():
         result["figures"] = [one for one in result["figures"] if one["value"] is not None]
         if result["figures"]:
             path = options.images / f"bench-{result['name']}.svg"
-            image = draw_scale(result) if result["name"] == "cluster.scale" else draw(result)
+            drawing = draw_scale if result["name"] == "cluster.scale" else draw
+            image = (draw_overload if result["name"].startswith("overload.") else drawing)(result)
             image.savefig(path, metadata={"Date": None})
             print(path)
 
