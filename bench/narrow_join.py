@@ -12,12 +12,11 @@ import pathlib
 import sys
 import time
 
-from link_proxy import Link, start_proxy
-
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests" / "process"))
 
 from harness import pictures  # noqa: E402
 from harness.cluster import fetch  # noqa: E402
+from harness.link_proxy import Link, start_proxy  # noqa: E402
 from harness.node import Node, free_port  # noqa: E402
 from harness.story import Market  # noqa: E402
 

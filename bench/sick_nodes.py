@@ -21,18 +21,16 @@ import pathlib
 import random
 import signal
 import statistics
-import subprocess
 import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
 
-from link_proxy import Link, start_proxy
-
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests" / "process"))
 
 from harness.client import Client, fresh_key  # noqa: E402
 from harness.cluster import fetch  # noqa: E402
+from harness.link_proxy import Link, process_at, start_proxy  # noqa: E402
 from harness.node import Node, free_port  # noqa: E402
 from harness.operating import metric  # noqa: E402
 from harness.shims import KillAfterSync  # noqa: E402
@@ -74,9 +72,9 @@ class Market:
 
     def node_at(self, port: int) -> int:
         """Returns the node that has connected from this port, or -1 if it has hung up."""
-        listed = subprocess.run(["ss", "-Htnp", f"sport = :{port}"], capture_output=True, text=True)
+        pid = process_at(port)
         return next((number for number, node in enumerate(self.nodes)
-                     if node.process and f"pid={node.pid}," in listed.stdout), -1)
+                     if node.process and node.pid == pid), -1)
 
     def link(self, one: int, other: int) -> Link:
         return self.links[frozenset((one, other))]

@@ -157,7 +157,8 @@ def post_webhook(node, body, secret=SECRET):
 
 
 class FakeSendcloud(Service):
-    def __init__(self):
+    def __init__(self, read_clock=time.time):
+        self.read_clock = read_clock
         self.lock = threading.Lock()
         self.requests = []
         self.shipments = {}
@@ -168,6 +169,9 @@ class FakeSendcloud(Service):
         self.queues_cancellations = False
         self.integration = {"id": 4242, "webhook_active": False, "webhook_url": None}
         super().__init__()
+
+    def now(self):
+        return datetime.datetime.fromtimestamp(self.read_clock(), datetime.UTC)
 
     # -- for tests ---------------------------------------------------------------------------------
 
@@ -180,7 +184,7 @@ class FakeSendcloud(Service):
     def set_status(self, shipment, code):
         """Returns the webhook, which the test delivers as it likes."""
         parcel = shipment["parcels"][0]
-        now = datetime.datetime.now(datetime.UTC)
+        now = self.now()
         parcel |= {"status": {"code": code, "message": code}, "updated_at": now.isoformat()}
         status, detail = EVENTS.get(code, ("announced", "none"))
         self.histories.setdefault(parcel["tracking_number"], []).append({
@@ -198,7 +202,7 @@ class FakeSendcloud(Service):
             made = response[1]["data"]
             self.set_status(made, "ANNOUNCEMENT_FAILED")
             made |= error(status, "parcel_announcement_error", "Service error.")[1]
-            at = datetime.datetime.fromtimestamp(time.time() - age_s, datetime.UTC)
+            at = self.now() - datetime.timedelta(seconds=age_s)
             made["parcels"][0]["updated_at"] = at.isoformat()
             return response
 
@@ -321,7 +325,7 @@ class FakeSendcloud(Service):
         wanted.setdefault("order_number", "")
         made = wanted | {"id": str(uuid.uuid4()), "errors": [], "parcels": [wanted["parcels"][0] | {
             "id": number, "tracking_number": f"JVGL{number}",
-            "announced_at": datetime.datetime.now(datetime.UTC).isoformat(),
+            "announced_at": self.now().isoformat(),
             "tracking_url": f"https://tracking.example/{number}"}]}
         if chosen_point := made.get("to_service_point"):
             chosen_point["carrier_service_point_id"] = chosen_point["id"]

@@ -29,7 +29,7 @@ class Machine(Node):
                  "RESALEHUB_ADMIN_PORT": self.admin.partition(":")[2]}
         ended, output, error = run_program(
             "setup", "--root", self.directory, "--address", self.address,
-            "--internal-certificates", *words, environment=ports)
+            "--internal-certificates", *words, environment=ports, program=self.program)
         assert ended == status, output + error
         return output + error
 

@@ -50,6 +50,13 @@ def binary():
     return os.environ.get("RESALEHUB_BINARY") or str(ROOT / "build" / "resalehub")
 
 
+def previous_binary():
+    """Returns the program of the commit in tests/previous_version, which may not be built."""
+    commit = (ROOT / "tests" / "previous_version").read_text().strip()
+    built = ROOT / "build" / "previous" / commit / "build" / "resalehub"
+    return os.environ.get("RESALEHUB_PREVIOUS_BINARY") or str(built)
+
+
 def free_port():
     """Returns a free port. The node binds it only later, so an abstract socket claims it against
     other tests meanwhile."""
@@ -75,9 +82,9 @@ def clean_environment(extra=None):
     return kept | (extra or {})
 
 
-def run_program(*words, seconds=20, environment=None):
+def run_program(*words, seconds=20, environment=None, program=None):
     """Runs the program and returns its exit status, standard output and standard error."""
-    ended = subprocess.run([binary(), *map(str, words)], capture_output=True, text=True,
+    ended = subprocess.run([program or binary(), *map(str, words)], capture_output=True, text=True,
                            timeout=seconds * TIMEOUT_FACTOR, env=clean_environment(environment))
     return ended.returncode, ended.stdout, ended.stderr
 

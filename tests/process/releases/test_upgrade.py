@@ -12,7 +12,7 @@ from harness.client import Client, fresh_key
 from harness.cluster import Cluster
 from harness.cluster_client import ClusterClient
 from harness.load import LONG_TOKENS, Load
-from harness.node import ROOT, Node, binary, free_port, run_program
+from harness.node import Node, binary, free_port, previous_binary, run_program
 from harness.story import CARD, PASSWORD, Market, RetryingMarket, bicycle
 from harness.waiting import wait_until
 from operations.test_backup import OPTIONS, Backups
@@ -22,13 +22,9 @@ from operations.test_backup import OPTIONS, Backups
 def previous(monkeypatch):
     """The previous program. Responses of both versions must conform to its API document."""
     monkeypatch.setattr(document, "known", {})
-    commit = (ROOT / "tests" / "previous_version").read_text().strip()
-    built = ROOT / "build" / "previous" / commit / "build" / "resalehub"
-    if given := os.environ.get("RESALEHUB_PREVIOUS_BINARY"):
-        return given
-    if not built.exists():
+    if not os.path.exists(previous_binary()):
         pytest.skip("the previous version is not built: run ./test upgrade")
-    return str(built)
+    return previous_binary()
 
 
 def ctl_format(node, *words):

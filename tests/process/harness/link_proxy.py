@@ -3,7 +3,9 @@
 import contextlib
 import math
 import queue
+import re
 import socket
+import subprocess
 import threading
 import time
 from collections.abc import Callable
@@ -45,6 +47,13 @@ class Link:
                 time.sleep(max(0, due - time.monotonic()))
                 target.sendall(data)
             target.shutdown(socket.SHUT_RDWR)
+
+
+def process_at(port: int) -> int | None:
+    """Returns the id of the process that has connected from this port, unless it has hung up."""
+    listed = subprocess.run(["ss", "-Htnp", f"sport = :{port}"], capture_output=True, text=True)
+    found = re.search(r"pid=(\d+),", listed.stdout)
+    return int(found[1]) if found else None
 
 
 def start_proxy(port: int, link_from: Callable[[int], Link]) -> dict[str, object]:
