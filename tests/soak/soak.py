@@ -1,5 +1,6 @@
 """Runs a cluster for a long time under load and faults, and fails if it uses more and more of a
-resource (docs/internals/testing.md)."""
+resource (docs/internals/testing.md). With --year, it runs a market through a bad year instead, and
+fails if a purchase or a cent is missing (docs/internals/bad-year.md)."""
 
 import argparse
 import json
@@ -30,13 +31,22 @@ def main():
     length = parser.add_mutually_exclusive_group(required=True)
     length.add_argument("--minutes", type=float, help="run three processes for so long")
     length.add_argument("--days", type=int, help="simulate so many days")
+    length.add_argument("--year", type=int, metavar="SEED",
+                        help="run a bad year, whose events the seed orders")
+    parser.add_argument("--without-upgrade", action="store_true",
+                        help="keep the previous version for the whole year")
     parser.add_argument("--output", type=pathlib.Path, default="build/soak",
                         help="folder for the samples, the plot and the logs (%(default)s)")
     parser.add_argument("--simulator", default="build/tests/simulation/simulated_cluster_test",
                         help=argparse.SUPPRESS)
     given = parser.parse_args()
+    if given.without_upgrade and given.year is None:
+        parser.error("--without-upgrade needs --year")
     given.output.mkdir(parents=True, exist_ok=True)
 
+    if given.year is not None:
+        from year import command  # only the year needs the packages of the tests
+        return command.run(given.year, not given.without_upgrade, given.output) > 0
     if given.days:
         file = given.output / "soak-simulated.jsonl"
         all_series, unit = SIMULATED_SERIES, "simulated days"

@@ -142,7 +142,11 @@ class Client:
     def close_dead_connection(self):
         """Reconnects if the node has closed the idle connection."""
         socket = self.connection.sock
-        if socket is not None and select.select([socket], [], [], 0)[0]:
+        if socket is None:
+            return
+        readable = select.poll()  # select() refuses descriptors above 1023
+        readable.register(socket, select.POLLIN)
+        if readable.poll(0):
             self.connection.close()
 
     def get(self, path, **more):

@@ -1,0 +1,1 @@
+"""A bad year of one market, with real processes (docs/internals/bad-year.md)."""
