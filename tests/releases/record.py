@@ -10,6 +10,7 @@ commit NAME. Needs `ldb`, from Debian's package rocksdb-tools.
 import argparse
 import datetime
 import json
+import lzma
 import os
 import pathlib
 import re
@@ -27,6 +28,7 @@ from harness.receiver import Receiver
 from harness.releases import OPERATOR, VISITOR
 from harness.shims import ShiftedClock
 from stored_format8 import StoredFormat8
+from stored_format9 import StoredFormat9
 from stored_market import INVOICED_DAY, StoredMarket
 
 HOUR_S = 3600
@@ -45,9 +47,10 @@ OPTIONS = {"cluster.partitions": 4, "cluster.format_delay_ms": 0, "auth.access_m
 NOT_OF_THE_MARKET = re.compile(
     r"/(healthz|readyz|metrics|console|assets/.*|\.well-known/.*)"
     r"|/admin/(entities|format|index|load|moves|nodes|partitions|purge|verify|where)\b.*"
-    r"|/admin/(resizing|restore)|(/v1)?/admin/overview/progress|/v1/admin/exports/.*"
+    r"|/admin/(health|resizing|restore.*)|(/v1)?/admin/overview/progress|/v1/admin/exports/.*"
     r"|/admin/(fault|log|replicas)|/v1/challenge|/v1/search/categories|/manual.*"
-    r"|/v1/admin/market/(backups|checklist|connections|presets|trial.*)|/v1/market/texts/.*"
+    r"|/v1/admin/market/(backups|checklist|connections|default-terms|disk|presets|trial.*)"
+    r"|/v1/market/texts/.*"
     r"|/v1/(openapi.json|asyncapi.json|event-types|events/stream|ws|me/export)|/problems.*"
     r"|/sandbox/outbox/.*|/v1/checkouts/.*/parcels/.*")
 QUERIES = {"/v1/orders": ["?role=buyer", "?role=seller"],
@@ -116,6 +119,15 @@ def read_responses(clients, documents, ids, given_paths):
     return responses
 
 
+def without_descriptions(content):
+    """Returns a copy of API documents with empty descriptions. No test compares these texts, and
+    they take more than 50 kB of the archive."""
+    def emptied(part):
+        return part | {"description": ""} if isinstance(part.get("description"), str) else part
+
+    return json.loads(json.dumps(content), object_hook=emptied)
+
+
 def due_time(timer):
     return datetime.datetime.fromisoformat(timer["due"]).timestamp()
 
@@ -125,6 +137,7 @@ def record(node, stripe):
     with Receiver() as receiver:
         stored_market = StoredMarket(node, receiver)
         format_8 = StoredFormat8(stored_market, stripe)
+        format_9 = StoredFormat9(format_8)
         market, paths = stored_market.description(), stored_market.paths() | format_8.paths
         books.verify(node.admin)
     # Let the short timers fire, such as those of reminders, so that none fires during a test. Some
@@ -159,7 +172,7 @@ def record(node, stripe):
     market["data_format"] = clients[OPERATOR].get("/admin/format").expect(200)["data_format"]
     assert node.stop() == 0, node.log_tail()
     market |= {"options": OPTIONS, "stopped_at": int(node.clock.now()),
-               "format_8": format_8.open_work}
+               "format_8": format_8.open_work, "format_9": format_9.open_work}
     assert market["stopped_at"] < signed_at + 120, (
         "The upload address could expire during a test. Record again.")
     for entity, stored in entities.items():
@@ -171,7 +184,8 @@ def record(node, stripe):
         for timer in stored["timers"]:
             assert due_time(timer) > market["stopped_at"] + HOUR_S, (
                 f"The timer {timer} of {entity} could fire during a test. Record again.")
-    return {"interface": interface, "market": market, "responses": responses, "entities": entities}
+    return {"interface": without_descriptions(interface), "market": market, "responses": responses,
+            "entities": entities}
 
 
 def copy_kit_example(commit, folder):
@@ -191,8 +205,8 @@ def without_local_details(entry):
 
 def write_archive(target, folder, recordings):
     for name, content in recordings.items():
-        (folder / f"{name}.json").write_text(json.dumps(content, indent=1))
-    with tarfile.open(target, "w:xz") as archive:
+        (folder / f"{name}.json").write_text(json.dumps(content, separators=(",", ":")))
+    with tarfile.open(target, "w:xz", preset=8 | lzma.PRESET_EXTREME) as archive:
         for name in [*(f"{name}.json" for name in recordings), "data", "backup", "kit"]:
             archive.add(folder / name, name, filter=without_local_details)
 

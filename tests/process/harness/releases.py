@@ -2,6 +2,7 @@
 recorder and the compatibility test call the same functions, so their results can be compared."""
 
 import datetime
+import functools
 import hashlib
 import json
 import re
@@ -32,6 +33,23 @@ def previous_name():
     commit = (ROOT / "tests" / "previous_version").read_text()
     [name] = [one for one in names() if commit.startswith(one)]
     return name
+
+
+@functools.cache
+def data_format_of(name):
+    with tarfile.open(FOLDER / f"{name}.tar.xz") as archive:
+        member = next(one for one in archive if one.name == "market.json")
+        return json.load(archive.extractfile(member))["data_format"]
+
+
+def retired_names():
+    """Returns the archives in a format that the program reads, but no longer writes."""
+    return [one for one in names() if data_format_of(one) < data_format_of(previous_name())]
+
+
+def recent_names():
+    """Returns the archives in the previous format and, once it is released, the current one."""
+    return [one for one in names() if one not in retired_names()]
 
 
 def extract(file, folder, parent):

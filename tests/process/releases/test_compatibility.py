@@ -18,9 +18,12 @@ from harness.s3 import Bucket
 from harness.story import CARD, PASSWORD, Market
 from harness.waiting import wait_until
 from releases.format8_work import continue_format_8
+from releases.format9_work import continue_format_9
 
-# The gate of an older release opens by itself (test_retired_formats.py).
+# Only the previous format has a shut gate. That of a retired format opens by itself
+# (test_retired_formats.py), and the current format has none.
 only_previous = pytest.mark.parametrize("release", [releases.previous_name()], indirect=True)
+each_recent = pytest.mark.parametrize("release", releases.recent_names(), indirect=True)
 
 
 @pytest.fixture(scope="module", params=releases.names())
@@ -151,6 +154,8 @@ def continue_market(stored, node, is_restored):
     assert buyer.send_message(room, "Still there?")["seq"] == last + 1
     if stored["data_format"] >= 8:
         continue_format_8(stored, node, seller, buyer, is_restored)
+    if stored["data_format"] >= 9:
+        continue_format_9(stored, node, seller)
 
     with Receiver() as receiver:
         endpoint = f"/v1/webhook-endpoints/{stored['webhook']['id']}"
@@ -226,7 +231,7 @@ def test_the_stored_market_works_after_the_gate_opens(release, upgraded_node):
                                            releases.read_metrics(node)))
 
 
-@only_previous
+@each_recent
 def test_announced_fees_and_terms_start_on_their_day(release, stopped_node):
     release.extract("data", stopped_node.directory)
     stopped_node.clock.set(release.market["format_8"]["announced_day"])
@@ -268,11 +273,15 @@ def test_stored_pictures_move_to_a_bucket_once_the_gate_is_open(release, stopped
         if release.market["data_format"] == 8:
             new = pictures.upload(seller, pictures.encode(pictures.photograph(20)))
             assert len(objects_of(new["id"])) == 6 and not objects_of(stored)
-        wait_until(lambda: releases.format_status(node)["nodes"][0]["program_format"],
-                   "the node has reported its format")
-        releases.output_of("ctl", "--admin", node.admin, "format", "--open")
+        if release.market["data_format"] < releases.format_status(node)["program_format"]:
+            wait_until(lambda: any(one["program_format"]
+                                   for one in releases.format_status(node)["nodes"]),
+                       "the node has reported its format")
+            releases.output_of("ctl", "--admin", node.admin, "format", "--open")
         wait_until(lambda: "pictures_moved" in node.log_text(), "the pictures have moved", 30)
-        assert objects_of(stored) == set(map(len, files))
+        # From format 9 on, only the WebP files are stored, and a JPEG is made on request.
+        stored_files = files if release.market["data_format"] < 9 else files[1::2]
+        assert objects_of(stored) == set(map(len, stored_files))
         assert read_files() == files
 
 
@@ -293,16 +302,16 @@ def test_the_routes_are_compatible(release, node, listener):
                                         releases.read_documents(node)[listener]), release)
 
 
-@only_previous
+@each_recent
 @pytest.mark.parametrize("listener", ["public", "admin"])
 def test_the_schemas_keep_their_names(release, node, listener):
     assert_no(compatibility.schema_name_changes(release.interface["documents"][listener],
                                                 releases.read_documents(node)[listener]))
 
 
-def test_new_fields_of_bodies_do_not_change_fingerprints(node):
-    previous = releases.Release(releases.previous_name())
-    old = compatibility.keyed_body_fields(previous.interface["documents"]["public"])
+@each_recent
+def test_new_fields_of_bodies_do_not_change_fingerprints(release, node):
+    old = compatibility.keyed_body_fields(release.interface["documents"]["public"])
     new = compatibility.keyed_body_fields(releases.read_documents(node)["public"])
     source = (ROOT / "gateway" / "routing" / "idempotency.cpp").read_text()
     listed = re.sub(r"\{\w+\}", "{}", source)

@@ -1,11 +1,7 @@
 """The program keeps the events and the WebSocket messages that an AsyncAPI document has declared.
-
-An archive has that document from the release after 0.4.0 on. tests/releases/asyncapi.json.xz is
-the first document with the WebSocket, as `GET /v1/asyncapi.json` returned it."""
+An archive has that document from version 0.5.0 on, and before that only the schemas of events."""
 
 import copy
-import json
-import lzma
 
 import pytest
 
@@ -15,15 +11,6 @@ from harness import asyncapi, releases
 @pytest.fixture(scope="module")
 def current(node):
     return asyncapi.read_document(node.http)
-
-
-@pytest.fixture(scope="module")
-def first():
-    return json.loads(lzma.decompress((releases.FOLDER / "asyncapi.json.xz").read_bytes()))
-
-
-def test_the_first_document_with_the_websocket_is_kept(first, current):
-    assert list(asyncapi.document_changes(first, current)) == []
 
 
 @pytest.mark.parametrize("name", releases.names())
@@ -51,8 +38,8 @@ SCHEMAS = "components/schemas"
     ("channels/live/address", "/v2/ws", "has another address"),
     ("operations/send_events", None, "operation send_events is missing"),
 ])
-def test_a_breaking_change_is_reported(first, place, value, sentence):
-    part = changed = copy.deepcopy(first)
+def test_a_breaking_change_is_reported(current, place, value, sentence):
+    part = changed = copy.deepcopy(current)
     *path, name = place.split("/")
     for step in path:
         part = part[step]
@@ -60,4 +47,4 @@ def test_a_breaking_change_is_reported(first, place, value, sentence):
         del part[name]
     else:
         part[name] = value
-    assert any(sentence in one for one in asyncapi.document_changes(first, changed))
+    assert any(sentence in one for one in asyncapi.document_changes(current, changed))

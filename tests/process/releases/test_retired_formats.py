@@ -18,8 +18,7 @@ from harness.releases import ReturningPerson
 from harness.story import Market
 from harness.waiting import TIMEOUT_FACTOR, wait_until
 
-each_retired_release = pytest.mark.parametrize(
-    "release", [one for one in releases.names() if one != releases.previous_name()], indirect=True)
+each_retired_release = pytest.mark.parametrize("release", releases.retired_names(), indirect=True)
 
 
 @pytest.fixture(scope="module")
