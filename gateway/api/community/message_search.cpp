@@ -66,6 +66,12 @@ task<result<searched_rooms>> find_unlisted_rooms(request_context& context, std::
   co_return found;
 }
 
+/// Is no coroutine, because g++ 14 crashes on one that stores a pointer to one of these functions.
+task<result<searched_rooms>> find_rooms(request_context& context, const std::string& first) {
+  return first.starts_with(dropped_room_mark) ? find_unlisted_rooms(context, first)
+                                              : find_listed_rooms(context, first);
+}
+
 }  // namespace
 
 /// The cursor is the key of the last message read, followed by the position of its room. The rooms
@@ -77,8 +83,6 @@ handler_result search_messages(request_context& context) {
   const auto newest = row_key::ascending(UINT64_MAX);
   const auto cursor = wanted.after.value_or(newest);
   const auto first_room = cursor.substr(newest.size());
-  const auto find_rooms =
-      first_room.starts_with(dropped_room_mark) ? find_unlisted_rooms : find_listed_rooms;
   CO_TRY(searched, co_await find_rooms(context, first_room));
   std::vector<document_ptr> items;
   std::size_t messages_read = 0;
