@@ -15,7 +15,7 @@ class Person(Client):
         self.balancer, self.records, self.address, self.token = balancer, records, "any node", None
         self.name, self.email = f"Person {number}", f"person{number}@example.org"
         self.forwarded_for = f"198.51.100.{number}"
-        self.session_lock = threading.Lock()
+        self.session_lock, self.cart_lock = threading.Lock(), threading.Lock()
         self.use_session(post_with_work(self, "/v1/auth/signup", {
             "email": self.email, "password": PASSWORD, "display_name": self.name}).expect(201))
 

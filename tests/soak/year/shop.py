@@ -187,6 +187,13 @@ class Shop:
         self.pay(buyer, "purchase", {"listing_id": listing["id"], "quantity": 1})
 
     def buy_a_cart(self, buyer, *listings):
+        with buyer.cart_lock:
+            checkout = self.check_out(buyer, listings)
+            if checkout and buyer.attempt("reservation", f"/v1/checkouts/{checkout['id']}/reserve"):
+                self.pay(buyer, "purchase of a cart", checkout["id"])
+
+    def check_out(self, buyer, listings):
+        """Returns None if the listings were sold or paused since the search."""
         cart = buyer.post("/v1/carts", {}).expect(200, 201)
         path = f"/v1/carts/{cart['id']}"
         for line in cart["lines"]:
@@ -195,10 +202,10 @@ class Shop:
             buyer.attempt("cart", f"{path}/items", {"listing_id": listing["id"], "quantity": 1})
         [seller] = [one for one in self.sellers if one.id == listings[0]["seller_id"]]
         buyer.attempt("coupon", f"{path}/coupons/{seller.coupon}")
-        wanted = {"cart_id": cart["id"], "address": RECIPIENT}
-        checkout = buyer.attempt("checkout", "/v1/checkouts", wanted)
-        if checkout and buyer.attempt("reservation", f"/v1/checkouts/{checkout['id']}/reserve"):
-            self.pay(buyer, "purchase of a cart", checkout["id"])
+        if not buyer.get(path).expect(200)["lines"]:
+            return None
+        return buyer.attempt("checkout", "/v1/checkouts",
+                             {"cart_id": cart["id"], "address": RECIPIENT})
 
     def buy_after_a_decline(self, buyer, listing, _):
         goods = {"listing_id": listing["id"], "quantity": 1}
