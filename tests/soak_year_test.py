@@ -25,7 +25,7 @@ def records():
         purchases=[Purchase("first", 1000, 2500), Purchase("second", 6000, 2500)],
         stocks={"bell": Stock(5, 0)},
         restores=[Restore(5000, 9000, {"lost": "charge_without_order"})])
-    notes.successes.update(judges.FEATURES)
+    notes.successes.update([*judges.FEATURES, *["purchase"] * 600])
     return notes
 
 
@@ -115,3 +115,8 @@ def test_a_returned_piece_may_be_off_sale_only_if_a_restore_lists_its_refund(
 def test_an_unused_feature_is_a_fault(records, evidence):
     del records.successes["coupon"]
     assert faults(records, evidence) == ["no coupon has succeeded"]
+
+
+def test_a_market_that_refuses_most_purchases_fails(records, evidence):
+    records.successes["purchase"] = 1
+    assert faults(records, evidence) == ["only 5 purchases have succeeded"]

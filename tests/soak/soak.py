@@ -32,7 +32,7 @@ def main():
     length.add_argument("--minutes", type=float, help="run three processes for so long")
     length.add_argument("--days", type=int, help="simulate so many days")
     length.add_argument("--year", type=int, metavar="SEED",
-                        help="run a bad year, whose events the seed orders")
+                        help="run a bad year, whose events the seed orders; up to 30 minutes")
     parser.add_argument("--without-upgrade", action="store_true",
                         help="keep the previous version for the whole year")
     parser.add_argument("--output", type=pathlib.Path, default="build/soak",

@@ -1,7 +1,6 @@
 """Runs one year, and prints the verdicts."""
 
 import json
-import sys
 import time
 
 from harness.node import binary, previous_binary
@@ -18,11 +17,16 @@ def run(seed, upgrades, output):
     folder.mkdir(exist_ok=True)
     for earlier in folder.iterdir():
         earlier.unlink()
-    sys.setswitchinterval(0.001)  # the links between the nodes pass through this process's threads
     began_at = time.monotonic()
     with Year(seed, previous_binary(), binary() if upgrades else None, folder) as year:
-        year.run()
-        found = evidence.collect(year)
+        print(f"Seed {seed}: {', '.join(one.title for one in year.plan)}. The logs are in {folder}",
+              flush=True)
+        try:
+            year.run()
+            found = evidence.collect(year)
+        except Exception as error:
+            error.add_note(f"FAILED on day {year.day:.0f}, so no judge has run; see {folder}")
+            raise
         (folder / "evidence.json").write_text(
             json.dumps(found | {"records": year.records}, indent=1, default=vars))
         faults = {judge: list(judge(year.records, found)) for judge in judges.JUDGES}
@@ -35,6 +39,10 @@ def run(seed, upgrades, output):
         print(f"{f'{len(its_faults)} FAULTS' if its_faults else 'ok':11}{judge.__doc__}")
         for fault in its_faults[:SHOWN_FAULTS_MAX]:
             print(f"{'':13}{fault}")
+        if len(its_faults) > SHOWN_FAULTS_MAX:
+            print(f"{'':13}and {len(its_faults) - SHOWN_FAULTS_MAX} more")
     failed = sum(map(bool, faults.values()))
+    if failed:
+        print(f"Amounts are cents. All records are in {folder / 'evidence.json'}")
     print(f"{len(faults) - failed} passed, {failed} failed")
     return failed

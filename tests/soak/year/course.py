@@ -81,6 +81,7 @@ class Year(contextlib.ExitStack):
                 self.undergo(coming.pop(0))
             self.pass_days(STEP_DAYS)
         assert not coming, coming
+        print(f"day {self.day:3.0f}: nobody buys any more, and the open deals end", flush=True)
         while self.day < TRADING_DAYS + ENDING_DAYS:
             self.follow_up()
             self.pass_days(ENDING_STEP_DAYS)
@@ -119,7 +120,8 @@ class Year(contextlib.ExitStack):
     # -- events ------------------------------------------------------------------------------------
 
     def undergo(self, event):
-        began_at, event.day = time.monotonic(), self.day
+        event.day = self.day
+        print(f"day {event.day:3.0f}: {event.title}", flush=True)
         steps = [(self.shop.visit, SHOPPER_PAUSE_S)] * SHOPPERS
         if event.has_crowd:
             on_sale = []
@@ -139,8 +141,6 @@ class Year(contextlib.ExitStack):
                 self.buyers_leave.set()
                 self.balancer.addresses = []  # ends the buyers' retries
                 raise
-        print(f"day {event.day:3.0f}: {event.title}, {time.monotonic() - began_at:.0f} s",
-              flush=True)
 
     def keep_buying(self, step, pause_s):
         """Without a pause, the buyer comes once, in the first seconds."""

@@ -1,6 +1,5 @@
 """The machines of the market, and the work of their operator."""
 
-import collections
 import contextlib
 import datetime
 import re
@@ -10,11 +9,12 @@ import types
 
 from harness.backups import SECRET
 from harness.client import Client
-from harness.link_proxy import Link, process_at, start_proxy
 from harness.machines import Machine
 from harness.node import TEST_OPTIONS, run_program
 from harness.shims import KillAfterSync
 from harness.waiting import wait_until
+
+from .network import Network
 
 NAME = "market.localhost"
 # All other options are the defaults, or those that `resalehub setup` writes.
@@ -31,7 +31,7 @@ class Fleet(contextlib.ExitStack):
         self.options = OPTIONS | options
         self.machines = []  # those of the present cluster
         self.bought = 0
-        self.links = collections.defaultdict(Link)  # by the set of its two machines
+        self.network = self.enter_context(Network())
 
     # -- machines ----------------------------------------------------------------------------------
 
@@ -44,18 +44,10 @@ class Fleet(contextlib.ExitStack):
         machine.environment = self.clock.environment | machine.disk.environment | {
             "LD_PRELOAD": f"{self.clock.library} {machine.disk.library}",
             "RESALEHUB_TROUBLE_INTERVAL_MS": "60000"}  # the default, which the harness replaces
-        machine.options |= start_proxy(machine.options["links.port"],
-                                       lambda port: self.link(machine, self.machine_at(port)))
+        self.network.connect(machine)
         self.callback(machine.discard)
         self.machines.append(machine)
         return machine
-
-    def machine_at(self, port):
-        pid = process_at(port)
-        return next((one for one in self.machines if one.is_running() and one.pid == pid), None)
-
-    def link(self, one, other):
-        return self.links[frozenset((one, other))]
 
     def running(self):
         return [one for one in self.machines if one.is_running()]

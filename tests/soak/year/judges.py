@@ -9,6 +9,7 @@ FEATURES = (
     "purchase of a win", "coupon", "extra", "click", "import", "picture", "chat", "request_label",
     "hand_over", "cancel", "withdraw", "receive_return", "refund", "award", "review",
     "dismissed warning", "returned payout", "vacation", "deletion")
+PURCHASES_MIN = 600  # the ordinary days bring about 400, and a crowd 360
 
 
 def cents(order, part):
@@ -164,7 +165,10 @@ def judge_own_checks(_records, evidence):
 
 
 def judge_features(records, _evidence):
-    """Each feature was used."""
+    """Each feature was used, and the market has sold about as much as people wanted to buy."""
+    sold = sum(count for name, count in records.successes.items() if name.startswith("purchase"))
+    if sold < PURCHASES_MIN:
+        yield f"only {sold} purchases have succeeded"
     yield from (f"no {one} has succeeded" for one in FEATURES if not records.successes[one])
 
 

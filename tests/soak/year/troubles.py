@@ -35,10 +35,8 @@ def hang_a_disk(year):
 
 
 def cut_a_link(year):
-    link = year.fleet.link(*year.random.sample(year.fleet.running(), 2))
-    link.is_open.clear()
-    time.sleep(FAULT_S)
-    link.is_open.set()
+    with year.fleet.network.cut(*year.random.sample(year.fleet.running(), 2)):
+        time.sleep(FAULT_S)
 
 
 def serve_a_crowd(_year):
