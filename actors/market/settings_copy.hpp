@@ -19,7 +19,7 @@ class settings_copy final : public settings_source {
                                                           charge_limits{}, has_safeguards)),
         latest_(defaults_) {}
 
-  settings_pointer current() const override { return std::atomic_load(&latest_); }
+  settings_pointer current() const override { return latest_.load(); }
   bool is_loaded() const override { return is_loaded_; }
   const settings_pointer& defaults() const { return defaults_; }
 
@@ -45,11 +45,11 @@ class settings_copy final : public settings_source {
                const charge_limits& limits) {
     const auto next = std::make_shared<const active_settings>(
         document, revision, defaults_->has_payments(), limits, defaults_->safeguards().on);
-    return std::atomic_compare_exchange_strong(&latest_, &seen, next);
+    return latest_.compare_exchange_strong(seen, next);
   }
 
   const settings_pointer defaults_;
-  settings_pointer latest_;
+  std::atomic<settings_pointer> latest_;
   std::atomic<bool> is_loaded_{true};
 };
 

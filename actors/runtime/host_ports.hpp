@@ -67,13 +67,13 @@ struct host_ports {
   market_parts parts = {};
   const settings_source* settings = nullptr;  ///< see `context::settings`
   const clock_guard* guard = nullptr;  ///< the same object as `clock`; null: `clock` is trusted
-  const operating_pointer* operations = nullptr;  ///< the node replaces it atomically
+  const std::atomic<operating_pointer>* operations = nullptr;  ///< the node replaces it
   request_gate* gate = nullptr;
 };
 
 /// Returns null in a test without a node.
 inline operating_pointer operations_of(const host_ports& ports) {
-  return ports.operations ? std::atomic_load(ports.operations) : nullptr;
+  return ports.operations ? ports.operations->load() : nullptr;
 }
 
 /// Returns the time by which money moves and data is deleted: see `clock_guard::earliest`.

@@ -54,11 +54,11 @@ shared_partition_map::shared_partition_map(std::uint32_t initial_count)
 }
 
 std::shared_ptr<const partition_map> shared_partition_map::current() const {
-  return std::atomic_load(&current_);
+  return current_.load();
 }
 
 void shared_partition_map::update(const partition_map& newer) {
-  std::atomic_store(&current_, std::make_shared<const partition_map>(newer));
+  current_.store(std::make_shared<const partition_map>(newer));
   count_ = static_cast<std::uint32_t>(newer.ranges.size());
   keys::partition_number partition = 0;
   for (const auto& range : newer.ranges) {

@@ -97,7 +97,7 @@ class shared_partition_map {
   std::vector<std::atomic<keys::partition_number>> owners_;  ///< by slot
   std::atomic<std::uint32_t> count_{0};
   std::atomic<std::uint64_t> version_{0};
-  std::shared_ptr<const partition_map> current_;
+  std::atomic<std::shared_ptr<const partition_map>> current_;
 };
 
 }  // namespace resalehub

@@ -1,5 +1,6 @@
 #include "cluster/node/node.hpp"
 
+#include <atomic>
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
 #include <caf/event_based_actor.hpp>
@@ -98,15 +99,15 @@ class peer_addresses {
     auto addresses = std::make_shared<std::vector<std::string>>();
     for (const auto& one : known.nodes)
       if (one.node != self && one.standing != "removed") addresses->push_back(one.address);
-    std::atomic_store(&all_, std::shared_ptr<const std::vector<std::string>>(std::move(addresses)));
+    all_.store(std::shared_ptr<const std::vector<std::string>>(std::move(addresses)));
   }
   std::vector<std::string> all() const {
-    const auto addresses = std::atomic_load(&all_);
+    const auto addresses = all_.load();
     return addresses ? *addresses : std::vector<std::string>{};
   }
 
  private:
-  std::shared_ptr<const std::vector<std::string>> all_;
+  std::atomic<std::shared_ptr<const std::vector<std::string>>> all_;
 };
 
 class real_node final : public node {

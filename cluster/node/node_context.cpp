@@ -170,7 +170,7 @@ void node_context::publish_view(const roster& known, const std::set<node_number>
   for (const auto& other : peers_of(known, options.self))
     view.connected[other.name] = connected.contains(other.node);
   for (const auto& one : peers_of(known, 0)) view.names[one.node] = one.name;
-  std::atomic_store(&view_, std::make_shared<const local_cluster_view>(std::move(view)));
+  view_.store(std::make_shared<const local_cluster_view>(std::move(view)));
 }
 
 void node_context::publish_operations(const roster& known) {
@@ -180,11 +180,11 @@ void node_context::publish_operations(const roster& known) {
   record->is_in_outage = outages.is_in_outage();
   record->outages = known.outages;
   if (options.has_backups || backups) record->backups = backups.value_or(kept_backups{});
-  std::atomic_store(&operations_, operating_pointer{record});
+  operations_.store(operating_pointer{record});
 }
 
 void node_context::publish_health(const cluster_health& now) {
-  std::atomic_store(&health_, std::make_shared<const cluster_health>(now));
+  health_.store(std::make_shared<const cluster_health>(now));
   turns_clients_away = should_turn_clients_away(now);
   if (own_ailment.exchange(now.own().cause) == now.own().cause) return;
   // A sleeping leader has to notice that it must hand over.

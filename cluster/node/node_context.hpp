@@ -156,10 +156,10 @@ struct node_context {
   /// which are connected. It should then stop, and join again without its data.
   bool is_due_for_rebuild() const;
 
-  std::shared_ptr<const local_cluster_view> local_view() const { return std::atomic_load(&view_); }
+  std::shared_ptr<const local_cluster_view> local_view() const { return view_.load(); }
   void publish_view(const roster& known, const std::set<node_number>& connected);
   void publish_operations(const roster& known);
-  std::shared_ptr<const cluster_health> health() const { return std::atomic_load(&health_); }
+  std::shared_ptr<const cluster_health> health() const { return health_.load(); }
   /// Also wakes the partitions if the state of this node has changed.
   void publish_health(const cluster_health& now);
   milliseconds leader_wait() const;  ///< how long a request waits for its partition's leader
@@ -245,9 +245,9 @@ struct node_context {
   void read_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink,
                        std::vector<commit_token> min_commits);
 
-  std::shared_ptr<const local_cluster_view> view_;
-  std::shared_ptr<const cluster_health> health_;
-  operating_pointer operations_;
+  std::atomic<std::shared_ptr<const local_cluster_view>> view_;
+  std::atomic<std::shared_ptr<const cluster_health>> health_;
+  std::atomic<operating_pointer> operations_;
 };
 
 /// Answers a request with the problem `why`, without executing it.

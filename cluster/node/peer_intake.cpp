@@ -9,9 +9,9 @@
 namespace resalehub {
 
 void peer_intake::add_peer(node_number peer) {
-  auto sinks = *std::atomic_load(&sinks_);
+  auto sinks = *sinks_.load();
   sinks.emplace(peer, std::make_shared<peer_response_sink>(node_, peer));
-  std::atomic_store(&sinks_, std::make_shared<const sink_map>(std::move(sinks)));
+  sinks_.store(std::make_shared<const sink_map>(std::move(sinks)));
 }
 
 void peer_intake::receive(node_number from, std::string_view bytes) {
@@ -47,7 +47,7 @@ void peer_intake::pass_on(node_number from, remote_request remote) {
   request.expected_leadership = remote.expected_leadership;
   request.delivery_day = remote.day;
   request.ticket = remote.ticket;
-  request.sink = std::atomic_load(&sinks_)->at(from);
+  request.sink = sinks_.load()->at(from);
   request.from_node = from;
   node_.send_to_partition(std::move(request));
 }

@@ -3,6 +3,8 @@
 /// the threads of the links, so that no single actor sees all requests, responses and Raft
 /// messages. The rare kinds of messages go to the peer router.
 
+#include <atomic>
+
 #include "cluster/node/node_context.hpp"
 
 namespace resalehub {
@@ -29,7 +31,7 @@ class peer_intake {
   node_context& node_;
   /// One sink for each node, so that responses that are ready together travel in one message. The
   /// map is replaced atomically.
-  std::shared_ptr<const sink_map> sinks_ = std::make_shared<sink_map>();
+  std::atomic<std::shared_ptr<const sink_map>> sinks_{std::make_shared<sink_map>()};
 };
 
 }  // namespace resalehub

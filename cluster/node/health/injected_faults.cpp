@@ -3,12 +3,12 @@
 namespace resalehub {
 
 void injected_faults::set(const node_fault& fault) {
-  std::atomic_store(&latest_, std::make_shared<const timed_fault>(
-                                  timed_fault{fault, clock_.steady_now() + fault.duration_ms}));
+  latest_.store(std::make_shared<const timed_fault>(
+      timed_fault{fault, clock_.steady_now() + fault.duration_ms}));
 }
 
 node_fault injected_faults::current() const {
-  const auto latest = std::atomic_load(&latest_);
+  const auto latest = latest_.load();
   if (!latest) return {};
   auto left = latest->fault;
   left.duration_ms = latest->ends_at - clock_.steady_now();

@@ -3,6 +3,7 @@
 /// cluster cope (option admin.faults). A node has one at a time, and it ends by itself. The peer
 /// router sets it and cuts the link; the log writer's thread waits for it. Any thread.
 
+#include <atomic>
 #include <map>
 #include <memory>
 #include <string>
@@ -34,7 +35,7 @@ class injected_faults {
   node_fault current() const;
 
   const clock_port& clock_;
-  std::shared_ptr<const timed_fault> latest_;
+  std::atomic<std::shared_ptr<const timed_fault>> latest_;
 };
 
 }  // namespace resalehub
