@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(resalehub VERSION 0.5.0 LANGUAGES CXX)
 
 option(RESALEHUB_DEBUG "Compile for the debugger: no optimisation, and local variables" OFF)

@@ -18,8 +18,9 @@ source deploy/setup.sh
 mkdir -p build
 
 if [ "${1:-}" = --plot ]; then
-  install_missing python3-matplotlib
-  exec /usr/bin/python3 bench/plot.py "${@:2}"
+  install_packages
+  install_test_packages
+  exec build/python/bin/python bench/plot.py "${@:2}"
 fi
 
 folder=build

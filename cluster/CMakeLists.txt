@@ -3,6 +3,8 @@ include(${CMAKE_SOURCE_DIR}/cmake/rust.cmake)
 # Asio with its TLS part, compiled once for the links between nodes and for the gateway.
 add_library(resalehub_asio STATIC network/asio_parts.cpp)
 target_link_libraries(resalehub_asio PUBLIC resalehub_flags ssl crypto)
+# g++ warns wrongly that operator new and operator delete of Asio's coroutines do not match.
+target_compile_options(resalehub_asio PUBLIC -Wno-mismatched-new-delete)
 
 # Certificates and the TLS connections between nodes. The gateway's HTTPS listener uses the
 # certificate part, so this library must not depend on the rest of the cluster.
@@ -19,8 +21,6 @@ add_library(resalehub_network STATIC
   network/tls_links.cpp
 )
 target_link_libraries(resalehub_network PUBLIC resalehub_config resalehub_asio)
-# g++ 12 wrongly reports that Asio's coroutines are freed by another operator than allocated.
-target_compile_options(resalehub_network PRIVATE -Wno-mismatched-new-delete)
 
 # Placement rules: pure functions, tested without a running cluster.
 add_library(resalehub_placement STATIC
@@ -33,8 +33,6 @@ add_library(resalehub_placement STATIC
 )
 target_link_libraries(resalehub_placement PUBLIC resalehub_runtime)
 set_target_properties(resalehub_placement PROPERTIES IS_COLD ON)
-# With the few passes for cold code, g++ 12 takes a swapped std::variant for uninitialised.
-target_compile_options(resalehub_placement PRIVATE -Wno-maybe-uninitialized)
 
 # A node: Raft groups, partitions, request forwarding, joining.
 add_library(resalehub_cluster STATIC

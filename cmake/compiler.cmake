@@ -1,8 +1,14 @@
 # Defines resalehub_flags: the options of the compiler and the linker, which every target links.
 
-set(CMAKE_CXX_STANDARD 20)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "g++ 16 or later is needed, but this is ${CMAKE_CXX_COMPILER_VERSION}. "
+    "Delete ${CMAKE_BINARY_DIR}, and run ./run --build.")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
 find_package(Threads REQUIRED)
@@ -24,9 +30,6 @@ if(RESALEHUB_DEBUG)
 elseif(RESALEHUB_RELEASE)
   set(optimisation -O2)
   set(CMAKE_INTERPROCEDURAL_OPTIMIZATION ON)
-  # g++ 12 names the members of a coroutine's frame differently in each unit, and then warns of it.
-  target_link_options(resalehub_flags INTERFACE
-    $<$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>:-Wno-odr>)
   if(RESALEHUB_PGO STREQUAL "record")
     set(profile -fprofile-generate -fprofile-update=atomic)
   elseif(RESALEHUB_PGO STREQUAL "use")
@@ -68,13 +71,10 @@ target_compile_options(resalehub_flags INTERFACE
   -ffile-prefix-map=${CMAKE_SOURCE_DIR}/=  # objects are the same in every checkout
   -fmacro-prefix-map=../=  # ccache may make paths relative to the build folder
   -fno-omit-frame-pointer -fstack-protector-strong -D_GLIBCXX_ASSERTIONS)
-# g++ 14 (Debian 13) takes a copied std::variant for uninitialised, and a returned reference for
-# dangling if any argument is a temporary. It also deprecates std::atomic_load of a shared_ptr,
-# whose replacement the thread sanitizer of g++ 12 does not understand.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
-  target_compile_options(resalehub_flags INTERFACE
-    -Wno-maybe-uninitialized -Wno-dangling-reference -Wno-deprecated-declarations)
-endif()
+# g++ takes a copied std::variant for uninitialised, and a returned reference for dangling if any
+# argument is a temporary.
+target_compile_options(resalehub_flags INTERFACE
+  $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized -Wno-dangling-reference>)
 # BOOST_DISABLE_ASSERTS: clients can trigger assertions of Beast.
 target_compile_definitions(resalehub_flags INTERFACE
   BOOST_DISABLE_ASSERTS BOOST_ASIO_NO_DEPRECATED BOOST_ASIO_SEPARATE_COMPILATION

@@ -2,25 +2,7 @@
 # cargo builds it as a static library with locked versions of its dependencies. It needs the
 # network only for the first build.
 
-# Debian 12 has two versions of cargo. The package `cargo` is too old. The package `cargo-web` is
-# new enough, but its program may not be on the PATH.
-function(find_cargo result)
-  foreach(candidate IN ITEMS "$ENV{CARGO}" cargo /usr/bin/cargo /usr/share/cargo/bin/cargo)
-    if(candidate STREQUAL "")
-      continue()
-    endif()
-    execute_process(COMMAND ${candidate} --version OUTPUT_VARIABLE version ERROR_QUIET
-                    RESULT_VARIABLE status)
-    if(status EQUAL 0 AND version MATCHES "^cargo ([0-9.]+)" AND
-       CMAKE_MATCH_1 VERSION_GREATER_EQUAL 1.85)
-      set(${result} ${candidate} PARENT_SCOPE)
-      return()
-    endif()
-  endforeach()
-  message(FATAL_ERROR "cargo 1.85 or newer is needed (Debian packages: cargo-web, rustc-web)")
-endfunction()
-
-find_cargo(CARGO)
+find_program(CARGO cargo REQUIRED)
 set(RESALEHUB_CARGO_DIR ${CMAKE_BINARY_DIR}/cargo CACHE PATH
     "Where cargo builds. Other build folders may use the same one.")
 
@@ -34,16 +16,11 @@ set(crate_sources Cargo.toml Cargo.lock src/lib.rs src/bytes.rs src/consensus.rs
     src/workbook.rs src/workbook/number_format.rs src/workbook/styles.rs)
 set(archive ${RESALEHUB_CARGO_DIR}/release/libresalehub_rust.a)
 list(TRANSFORM crate_sources PREPEND ${crate}/)
-# A cargo that is given by its path must use the compiler next to it, not the one on the PATH.
-get_filename_component(cargo_folder ${CARGO} DIRECTORY)
-if(cargo_folder AND EXISTS ${cargo_folder}/rustc)
-  set(cargo_compiler RUSTC=${cargo_folder}/rustc)
-endif()
 # cargo does not write the archive if the code did not change. `touch` gives it a new time,
 # otherwise ninja would run cargo at every build.
 add_custom_command(
   OUTPUT ${archive}
-  COMMAND ${CMAKE_COMMAND} -E env ${cargo_compiler} ${CARGO} build --quiet --release --locked
+  COMMAND ${CARGO} build --quiet --release --locked
           --manifest-path ${crate}/Cargo.toml --target-dir ${RESALEHUB_CARGO_DIR}
   COMMAND ${CMAKE_COMMAND} -E touch ${archive}
   DEPENDS ${crate_sources}

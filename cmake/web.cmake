@@ -43,14 +43,14 @@ add_custom_command(
 add_custom_command(
   OUTPUT ${manual_files}.stamp
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${manual_files}
-  COMMAND /usr/bin/python3 ${CMAKE_SOURCE_DIR}/deploy/manual.py ${manual_files}/manual
+  COMMAND python3 ${CMAKE_SOURCE_DIR}/deploy/manual.py ${manual_files}/manual
   COMMAND ${CMAKE_COMMAND} -E touch ${manual_files}.stamp
   DEPENDS ${installed} ${manual_sources}
   COMMENT "eleventy: the manual"
   VERBATIM)
 add_custom_command(
   OUTPUT ${embedded}
-  COMMAND /usr/bin/python3 ${CMAKE_SOURCE_DIR}/cmake/embed_files.py ${embedded} ${shop_files}
+  COMMAND python3 ${CMAKE_SOURCE_DIR}/cmake/embed_files.py ${embedded} ${shop_files}
           ${manual_files}
   DEPENDS ${shop_files}.stamp ${manual_files}.stamp ${CMAKE_SOURCE_DIR}/cmake/embed_files.py
   COMMENT "embedding the shop and the manual"

@@ -20,7 +20,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       # Privileged, because some tests create network namespaces and small file systems. The image is
-      # Debian 12 with micromamba, which `./test tools` needs.
+      # Debian 12 with micromamba, which installs the compilers and the tools of the tests.
       - run: >-
           docker run --init --privileged --user root --volume "$PWD:/checkout:ro"
           mambaorg/micromamba:debian12-slim

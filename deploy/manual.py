@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Writes the manual as a site to an empty folder. It needs the packages in web/, which any build
 installs. Without --program, the site is the one that the program embeds."""
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Writes the files of a release of the current commit to an empty folder: the packages for Debian 12
 and 13 with their bills of materials, the manual as a site, the Helm chart, the examples, the
 changelog and their checksums."""
@@ -40,6 +40,7 @@ def dependencies(package):
     rocksdb = run("dpkg-query", "--search", "librocksdb.so.*").partition(":")[0]
     for name in shared + header_only + [rocksdb]:
         yield "deb/debian", name, run("dpkg-query", "--show", "--showformat=${Version}", name)
+    yield "generic", "gcc", run("g++", "-dumpfullversion")  # its libstdc++ and libgcc
 
 
 def bill_of_materials(version, package):
@@ -63,9 +64,10 @@ def write_package(program: str, folder: pathlib.Path) -> None:
 def write_package_of_suite(suite: str, folder: pathlib.Path) -> None:
     """Builds the program in that Debian, because it needs the libraries of that release."""
     root = ROOT / "build/suites" / suite
-    # The first command also installs Python.
+    # The first command also installs Python, in build/toolchain/.
     run("deploy/debian/in_suite.sh", suite, root, "env", PROFILE, "sh", "-c",
-        "./run --release --build && rm -rf /package && deploy/release.py --package-only /package")
+        "./run --release --build && rm -rf /package && "
+        "PATH=$PWD/build/toolchain/bin:$PATH deploy/release.py --package-only /package")
     shutil.copytree(root / "package", folder, dirs_exist_ok=True)
 
 

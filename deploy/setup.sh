@@ -2,6 +2,8 @@
 # ./bench.sh, which source this file from the root folder.
 # Only the installation needs root, or sudo.
 
+source deploy/toolchain.sh
+
 OS_RELEASE=${RESALEHUB_OS_RELEASE:-/etc/os-release}
 
 # system_field NAME: prints a field of os-release(5), or nothing.
@@ -9,49 +11,34 @@ system_field() {
   sed -n "s/^$1=//p" "$OS_RELEASE" 2>/dev/null | tr -d "\"'" || true
 }
 
-# The packages whose names differ between Debian 12 and 13. Other systems get the names of 13, unless
+# The name of Boost's package differs between Debian 12 and 13. Other systems get that of 13, unless
 # they are derived from Debian 12.
 SYSTEM="$(system_field ID) $(system_field VERSION_ID)"
 if [ "$SYSTEM" = "debian 12" ] || grep -qs '^12\.' "${OS_RELEASE%/*}/debian_version"; then
   BOOST_PACKAGE=libboost1.81-dev
-  CARGO_PACKAGES="cargo-web rustc-web"
-  CLIPPY_PACKAGE=rust-web-clippy
-  FUZZ_CLANG_VERSION=16
 else
   BOOST_PACKAGE=libboost-dev
-  CARGO_PACKAGES="cargo rustc"
-  CLIPPY_PACKAGE=rust-clippy
-  FUZZ_CLANG_VERSION=19
 fi
 # clang-tidy 22 skips the system's headers, which halves the time for a file.
-CLANG_TIDY=clang-tidy-22
+CLANG_VERSION=22
+CLANG_TIDY=clang-tidy-$CLANG_VERSION
 
-# make is CMake's default, and lets g++ optimise a release across files on all cores.
+# make is CMake's default, and lets g++ optimise a release across files on all cores. The demo runs on
+# Debian's Python, as it does in the package.
 DEBIAN_PACKAGES="
-  ca-certificates g++ cmake make ninja-build ccache mold
+  ca-certificates libc6-dev binutils make ninja-build ccache mold
   libcaf-dev librocksdb-dev liblz4-dev $BOOST_PACKAGE nlohmann-json3-dev
   libspdlog-dev prometheus-cpp-dev libsodium-dev libcli11-dev libtomlplusplus-dev
   libstemmer-dev libicu-dev libwebp-dev libarchive-dev libzxcvbn-dev libcrypt-dev libpsl-dev
   libmd4c-dev
   libcurl4-openssl-dev libssl-dev libutf8proc-dev libgoogle-perftools-dev catch2 protobuf-compiler
-  zlib1g-dev python3-pil python3-yaml
-  python3 python3-pytest python3-jsonschema python3-websockets python3-aiosmtpd python3-cryptography
-  curl git iproute2"
-# CARGO_PACKAGES are only needed if there is no cargo, or an old one like Debian 12's `cargo`.
-CARGO_MINOR_MIN=85
-# Only needed if there is no node, or one that is older than Debian 12's.
-NODE_PACKAGES="nodejs npm"
-NODE_MAJOR_MIN=18
+  zlib1g-dev python3 python3-pil curl git iproute2"
 # A system derived from Debian must offer these versions. CAF 0.18 has an incompatible interface.
-NEEDED_VERSIONS="g++ >= 12
-cmake >= 3.25
-libboost-dev >= 1.81
+NEEDED_VERSIONS="libboost-dev >= 1.81
 librocksdb-dev >= 7.8
 libcaf-dev >= 0.17.6
 libcaf-dev << 0.18
-python3 >= 3.11
-cargo >= 1.$CARGO_MINOR_MIN
-nodejs >= $NODE_MAJOR_MIN"
+python3 >= 3.11"
 # Only needed by the tests of the journal.
 TEST_PACKAGES=hledger
 # Only needed for tests/browser/.
@@ -68,29 +55,15 @@ fail() {
 
 is_installed() { [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]; }
 
-has_new_cargo() {
-  local minor
-  minor=$(cargo --version 2>/dev/null | sed -n 's/^cargo 1\.\([0-9]*\)\..*/\1/p')
-  [ -n "$minor" ] && [ "$minor" -ge "$CARGO_MINOR_MIN" ]
-}
-
-has_new_node() {
-  local major
-  major=$(node --version 2>/dev/null | sed -n 's/^v\([0-9]*\)\..*/\1/p')
-  command -v npm >/dev/null && [ -n "$major" ] && [ "$major" -ge "$NODE_MAJOR_MIN" ]
-}
-
 install_packages() {
-  # The stamp file says that all packages are installed, which saves half a second at each start.
-  local stamp=build/packages.stamp all="$DEBIAN_PACKAGES $CARGO_PACKAGES $NODE_PACKAGES"
-  local wanted=$DEBIAN_PACKAGES
+  # The stamp file says that all is installed, which saves a second at each start.
+  local stamp=build/packages.stamp all="$DEBIAN_PACKAGES $TOOLS"
   if [ -f $stamp ] && [ "$(<$stamp)" = "$all" ]; then return; fi
-  has_new_cargo || wanted+=" $CARGO_PACKAGES"
-  has_new_node || wanted+=" $NODE_PACKAGES"
   ! is_derived_from_debian ||
     print_step "$(system_name) is untested: trying its packages in place of Debian's"
-  install_missing $wanted
-  check_versions $wanted  # also if none was missing
+  install_missing $DEBIAN_PACKAGES
+  check_versions $DEBIAN_PACKAGES  # also if none was missing
+  install_toolchain
   printf '%s' "$all" >$stamp
 }
 
@@ -112,8 +85,8 @@ fail_with_container_advice() {
 Use a container instead (deploy/container/Dockerfile). To start a market on http://localhost:8080:
   docker compose -f deploy/container/compose.yaml up --build
 To run the tests:
-  docker run --rm --init --volume \"\$PWD:/checkout:ro\" debian:13 \\
-    sh -c 'cp -r /checkout /source && cd /source && rm -rf build && ./test'"
+  docker run --rm --init --user root --volume \"\$PWD:/checkout:ro\" \\
+    mambaorg/micromamba:debian13-slim sh -c 'cp -r /checkout /source && cd /source && rm -rf build && ./test'"
 }
 
 # fail_on_other_system PACKAGES: ends with advice, unless this is Debian 12 or 13 or derived from it.
@@ -139,8 +112,6 @@ check_versions() {
         faults+=$'\n'"  $package has version $version, and must be ${relation/<</<} $bound"
     done <<<"$NEEDED_VERSIONS"
   done
-  [[ ! $faults =~ cargo|nodejs ]] ||
-    faults+=$'\nA newer cargo or node on the PATH, such as that of rustup, replaces its package.'
   [ -z "$faults" ] || fail_with_container_advice "The packages of $(system_name) do not fit:$faults"
 }
 
@@ -185,19 +156,18 @@ install_browser() { install_missing $BROWSER_PACKAGES; }
 install_prism() {
   [ -x build/prism/node_modules/.bin/prism ] && return
   print_step "installing Prism"
-  npm install --prefix build/prism --ignore-scripts --silent @stoplight/prism-cli@5.8.1
+  npm install --prefix build/prism --ignore-scripts --silent @stoplight/prism-cli@5.16.0
 }
 
 # Installs the packages of tests/requirements.txt (PyPI) and tests/package.json (npm). All Python
-# tests run in build/python/, which also sees Debian's packages.
+# tests run in build/python/.
 install_test_packages() {
   local stamp=build/python/packages.stamp log=build/test-packages.log
   local lists=(tests/requirements.txt tests/package-lock.json)
   install_missing $TEST_PACKAGES
   [ -d tests/node_modules ] && cat "${lists[@]}" | cmp -s - $stamp && return
-  install_missing python3-venv
   print_step "installing the packages of the tests"
-  { /usr/bin/python3 -m venv --clear --system-site-packages build/python &&
+  { python3 -m venv --clear build/python &&
     build/python/bin/pip install --quiet --requirement tests/requirements.txt &&
     npm --prefix tests ci --ignore-scripts; } >$log 2>&1 ||
     { tail -n 20 $log >&2; fail "see $log"; }
@@ -225,25 +195,25 @@ install_go_program() {
   if ! command -v go >/dev/null; then
     go=$PWD/build/go/compiler/bin/go
     [ -x "$go" ] || micromamba create --quiet --yes --prefix "$PWD/build/go/compiler" \
-      --channel conda-forge 'go-nocgo>=1.24'
+      --channel conda-forge 'go-nocgo>=1.27'
   fi
   GOBIN=$PWD/build/go/bin CGO_ENABLED=0 "$go" install -gcflags='all=-N -l -dwarf=false' "$1"
   printf '%s' "$1" >"$stamp"
 }
 
 # Installs the generators of clients and the checkers of the API documents, which tests/clients/
-# lists. They need a newer Node than Debian has. A changed list also deletes the generated clients.
+# lists. A changed list also deletes the generated clients.
 install_client_tools() {
-  local folder=build/tools/clients node=nodejs=24.16.0
+  local folder=build/tools/clients
   local lists=(tests/clients/{requirements.txt,package.json,package-lock.json,.npmrc}) wanted
-  wanted=$(echo $node; cat "${lists[@]}")
+  wanted=$(cat "${lists[@]}")
   if [ -f $folder/packages.stamp ] && [ "$(<$folder/packages.stamp)" = "$wanted" ]; then return; fi
   print_step "installing the generators of clients"
   rm -rf $folder
-  micromamba create --quiet --yes --prefix "$PWD/$folder/node" --channel conda-forge $node
+  mkdir -p $folder
   cp "${lists[@]}" $folder
-  (cd $folder && PATH=$PWD/node/bin:$PATH SCARF_ANALYTICS=false npm ci --loglevel=error)
-  /usr/bin/python3 -m venv $folder/python
+  (cd $folder && SCARF_ANALYTICS=false npm ci --loglevel=error)
+  python3 -m venv $folder/python
   $folder/python/bin/pip install --quiet --requirement $folder/requirements.txt
   printf '%s' "$wanted" >$folder/packages.stamp
 }
@@ -252,13 +222,14 @@ install_client_tools() {
 # deploy/. Debian lacks some; they go to build/. Fails unless all are installed.
 install_test_tools() {
   mkdir -p build
-  install_missing ca-certificates dpkg-dev lintian systemd debootstrap python3-venv
+  install_packages
+  install_missing dpkg-dev patchelf lintian systemd debootstrap
   install_stopped nginx haproxy caddy prometheus
   command -v micromamba >/dev/null ||
     fail "The other tools come from conda-forge: install micromamba, and run ./test tools again."
   # Compiles while the other tools are downloaded.
-  { install_go_program github.com/yannh/kubeconform/cmd/kubeconform@v0.7.0
-    install_go_program github.com/stripe/stripe-mock@v0.203.0; } &
+  { install_go_program github.com/yannh/kubeconform/cmd/kubeconform@v0.8.0
+    install_go_program github.com/stripe/stripe-mock@v0.208.0; } &
   local compiling=$!
   [ -x build/tools/bin/weed ] ||
     micromamba create --quiet --yes --prefix "$PWD/build/tools" --channel conda-forge \
@@ -267,7 +238,7 @@ install_test_tools() {
   install_missing libnsl2
   [ -d build/postfix ] || (cd build && apt-get download -qq postfix &&
     dpkg-deb --extract postfix_*.deb postfix && rm postfix_*.deb)
-  /usr/bin/python3 -m venv build/tools
+  python3 -m venv build/tools
   build/tools/bin/pip install --quiet kubernetes-validate==1.37.0
   install_client_tools
   wait $compiling || fail "kubeconform or stripe-mock could not be built"
@@ -301,7 +272,7 @@ compile() {
   exec 9>"$folder/compile.lock"
   flock --nonblock 9 || { print_step "waiting for another build in $folder"; flock 9; }
   GLIBC_TUNABLES=$HUGE_PAGES \
-    /usr/bin/python3 deploy/build_progress.py "$@" || fail "the build failed"
+    python3 deploy/build_progress.py "$@" || fail "the build failed"
   exec 9>&-
 }
 
@@ -318,6 +289,7 @@ set_up() {
 }
 
 # Builds the commit of tests/previous_version in build/previous/COMMIT/, with its own scripts.
+# Version 0.4.0 was written for Debian's compiler, which its scripts install.
 build_previous_version() {
   local commit folder
   commit=$(<tests/previous_version)
@@ -327,5 +299,5 @@ build_previous_version() {
   print_step "building the previous version, $commit"
   mkdir -p "$folder"
   git archive "$commit" | tar -x -C "$folder"
-  (cd "$folder" && source deploy/setup.sh && set_up build resalehub)
+  (cd "$folder" && export CXX=/usr/bin/g++ && source deploy/setup.sh && set_up build resalehub)
 }

@@ -54,7 +54,7 @@ file(GLOB_RECURSE described_sources CONFIGURE_DEPENDS ${described_patterns})
 set(meanings_script ${PROJECT_SOURCE_DIR}/cmake/field_meanings.py)
 add_custom_command(
   OUTPUT field_meanings.cpp
-  COMMAND /usr/bin/python3 ${meanings_script} field_meanings.cpp ${described_folders}
+  COMMAND python3 ${meanings_script} field_meanings.cpp ${described_folders}
   DEPENDS ${meanings_script} ${described_sources}
   COMMENT "collecting the meanings of the API's fields"
   VERBATIM)
@@ -121,10 +121,6 @@ add_library(resalehub_routing STATIC
 target_link_libraries(resalehub_routing
   PUBLIC resalehub_server resalehub_cluster resalehub_search
   PRIVATE resalehub_field_meanings crypt z)
-# g++ 12 warns wrongly that operator new and operator delete of Asio's coroutines do not match.
-target_compile_options(resalehub_routing PUBLIC -Wno-mismatched-new-delete)
-# It also takes the elements of a static_vector for uninitialised.
-target_compile_options(resalehub_routing PRIVATE -Wno-maybe-uninitialized)
 
 # The handlers of the API, and the shop.
 add_library(resalehub_gateway STATIC

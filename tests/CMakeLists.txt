@@ -71,4 +71,4 @@ endforeach()
 file(GENERATE OUTPUT programs.txt CONTENT "${lines}")
 add_test(NAME simulation COMMAND simulation --seeds 10)
 add_test(NAME purchase WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
-         COMMAND /usr/bin/python3 tests/process/smoke.py $<TARGET_FILE:resalehub> 0)
+         COMMAND python3 tests/process/smoke.py $<TARGET_FILE:resalehub> 0)

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """bare_debian.py PACKAGE FOLDER: boots a bare Debian 12 under QEMU, installs the package, runs
 `resalehub setup`, and opens the owner's link. Then a second machine joins.
 

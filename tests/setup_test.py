@@ -6,6 +6,7 @@ import pathlib
 import re
 import shutil
 import subprocess
+import sys
 
 import pytest
 
@@ -20,18 +21,23 @@ printf '%s:\\n  Installed: (none)\\n  Candidate: %s\\n' $2 $VERSION"""
 @pytest.fixture
 def run_on(tmp_path):
     """A function that runs a command in a copy of the scripts, on a system with this os-release and
-    without packages. It returns the ended process and the calls of apt-get and cmake."""
+    without packages. It returns the ended process and the words that apt-get, micromamba and
+    cmake were given."""
     for folder in "deploy", "bin":
         (tmp_path / folder).mkdir()
-    for name in "run", "test", "deploy/setup.sh", "deploy/build_progress.py", \
-                "deploy/build_times.txt", "deploy/compile_release.sh":
+    for name in "run", "test", "deploy/setup.sh", "deploy/toolchain.sh", \
+                "deploy/build_progress.py", "deploy/build_times.txt", "deploy/compile_release.sh":
         shutil.copy(ROOT / name, tmp_path / name)
     calls = tmp_path / "calls"
     calls.touch()
     record = f'echo "$@" >>{calls}'
-    programs = {"apt-get": record, "cmake": record, "sudo": 'exec ${SUDO:-"$@"}', "ninja": "",
-                "dpkg-query": "exit 1", "cargo": "exit 127", "node": "exit 127",
-                "id": "echo 1000", "apt-cache": APT_CACHE}
+    programs = {"apt-get": record, "sudo": 'exec ${SUDO:-"$@"}', "ninja": "", "micromamba": record,
+                "cmake": f'[ $1 = --version ] && echo cmake version 4.4.0 || {record}',
+                "g++": 'echo "g++ (Debian 12.2.0-14) ${GCC:-16.1.0}"',
+                "node": "echo v${NODE:-27.0.1}",
+                "cargo": 'echo "cargo ${CARGO:-1.100.0} (3acc79c0c 2026-11-05)"',
+                "dpkg-query": "exit 1", "id": "echo 1000", "apt-cache": APT_CACHE}
+    (tmp_path / "bin/python3").symlink_to(sys.executable)
     for name, text in programs.items():
         (tmp_path / "bin" / name).write_text(f"#!/bin/sh\n{text}\n")
         (tmp_path / "bin" / name).chmod(0o755)
@@ -39,7 +45,7 @@ def run_on(tmp_path):
     def run(release, command, **variables):
         if release:
             (tmp_path / "os-release").write_text(release)
-        variables |= {"PATH": f"{tmp_path}/bin:{os.environ['PATH']}",
+        variables |= {"PATH": f"{tmp_path}/bin:/usr/bin:/bin",
                       "RESALEHUB_OS_RELEASE": str(tmp_path / "os-release")}
         ended = subprocess.run(command.split(), cwd=tmp_path, env=variables, capture_output=True,
                                text=True, timeout=60)
@@ -49,13 +55,30 @@ def run_on(tmp_path):
 
 
 @pytest.mark.parametrize("release, wanted, absent", [
-    (DEBIAN_12, {"libboost1.81-dev", "cargo-web", "rustc-web"}, {"libboost-dev", "cargo"}),
-    (DEBIAN_13, {"libboost-dev", "cargo", "rustc"}, {"libboost1.81-dev", "cargo-web"}),
+    (DEBIAN_12, "libboost1.81-dev", "libboost-dev"),
+    (DEBIAN_13, "libboost-dev", "libboost1.81-dev"),
 ], ids=["12", "13"])
 def test_debian_gets_the_packages_of_its_release(run_on, release, wanted, absent):
     ended, words = run_on(release, "./run --build")
     assert ended.returncode == 0, ended.stderr
-    assert wanted | {"librocksdb-dev", "nodejs"} <= words and not absent & words
+    assert {wanted, "librocksdb-dev"} <= words and not {absent, "conda-forge"} & words
+
+
+def test_only_the_tools_that_are_too_old_are_installed(run_on):
+    ended, words = run_on(DEBIAN_13, "./run --build", CARGO="1.96.0", NODE="20.19.2")
+    assert ended.returncode == 0, ended.stderr
+    packages = {word for word in words if re.fullmatch(r"\w+=[\d.]+", word)}
+    assert packages == {"rust=1.100", "nodejs=26"}
+
+
+def test_without_micromamba_each_tool_that_is_too_old_is_named(run_on, tmp_path):
+    (tmp_path / "bin/micromamba").unlink()
+    (tmp_path / "bin/node").write_text("#!/bin/sh\nexit 127\n")
+    ended, words = run_on(DEBIAN_12, "./run --build", GCC="12.2.0")
+    assert ended.returncode == 2 and "Ninja" not in words
+    assert re.findall(r"(\S+) (\S+) or later is needed, and this machine has (.+)", ended.stderr) \
+        == [("g++", "16", "12.2.0"), ("node", "26", "none")]
+    assert "install micromamba" in ended.stderr
 
 
 @pytest.mark.parametrize("command", ["./run", "./test", "./test lint", "./test tools"])
@@ -82,9 +105,8 @@ def test_a_derived_system_gets_its_own_packages_and_a_warning(run_on, tmp_path, 
 
 
 @pytest.mark.parametrize("package, version, advice", [
-    ("g++", "4:11.2.0-1", "g++ has version 11.2.0-1, and must be >= 12"),
+    ("libboost-dev", "1:1.74.0-3", "libboost-dev has version 1.74.0-3, and must be >= 1.81"),
     ("libcaf-dev", "1.0.2", "libcaf-dev has version 1.0.2, and must be < 0.18"),
-    ("cargo", "1.75.0", "rustup"),
     ("mold", "(none)", "mold is not offered"),
 ])
 def test_nothing_is_installed_if_a_package_does_not_fit(run_on, package, version, advice):

@@ -1,11 +1,14 @@
 # Build it in the root folder: docker build -f deploy/container/Dockerfile -t resalehub .
 ARG BASE=debian:trixie-slim
 
+FROM mambaorg/micromamba:2 AS micromamba
+
 FROM $BASE AS build
+COPY --from=micromamba /bin/micromamba /usr/local/bin/
 WORKDIR /source
 # The compilers have a layer of their own, which a change of the sources keeps.
-COPY deploy/setup.sh deploy/
-RUN mkdir build && bash -ec 'source deploy/setup.sh; install_packages; install_missing dpkg-dev'
+COPY deploy/setup.sh deploy/toolchain.sh deploy/
+RUN mkdir build && bash -ec 'source deploy/setup.sh; install_packages; install_missing dpkg-dev patchelf'
 COPY . .
 ARG RESALEHUB_PROFILE=on
 RUN ./run --release --build

@@ -1,10 +1,11 @@
 # The program `fuzzers`, which run.sh builds and runs. libFuzzer needs clang and the product is built
 # with g++, so this is a project of its own, which compiles only the parsers.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(resalehub_fuzzers LANGUAGES CXX)
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 cmake_path(SET root NORMALIZE ${CMAKE_CURRENT_SOURCE_DIR}/../..)
 include(${root}/cmake/unity.cmake)
 

@@ -24,16 +24,15 @@ while [ $# -gt 0 ]; do
 done
 
 build_fuzzers() {
-  local version=$FUZZ_CLANG_VERSION cargo_packages options=()
+  local version=$CLANG_VERSION options=()
   mkdir -p $folder
+  install_packages
   # llvm-N has the program that puts source lines into a sanitizer's report.
-  install_missing "clang-$version" "libclang-rt-$version-dev" "llvm-$version" g++ cmake ninja-build \
-    ccache python3 "$BOOST_PACKAGE" nlohmann-json3-dev libsodium-dev libutf8proc-dev
-  read -ra cargo_packages <<<"$CARGO_PACKAGES"
-  has_new_cargo || install_missing "${cargo_packages[@]}"
+  install_missing "clang-$version" "libclang-rt-$version-dev" "llvm-$version"
   [ "${CI:-}" != true ] || options+=(-DCMAKE_COMPILE_WARNING_AS_ERROR=ON)
   [ -f $folder/build.ninja ] ||
     cmake -S tests/fuzz -B $folder -G Ninja -DCMAKE_CXX_COMPILER="clang++-$version" \
+      -DCMAKE_CXX_FLAGS="--gcc-install-dir=$(dirname "$(g++ -print-libgcc-file-name)")" \
       -DCMAKE_CXX_COMPILER_LAUNCHER="$PWD/cmake/cached_compile.sh" \
       "${options[@]}" >$folder/configure.log 2>&1 ||
     { tail -n 30 $folder/configure.log >&2; fail "cmake failed; see $folder/configure.log"; }

@@ -7,6 +7,7 @@ system header, which saves time.
 """
 
 import dataclasses
+import functools
 import json
 import os
 import pathlib
@@ -30,6 +31,13 @@ def for_clang(command):
             and not (word == "-include" and following.endswith("cmake_pch.hxx"))]
 
 
+@functools.cache
+def standard_library():
+    """Returns the option with which clang reads the same standard library as g++."""
+    libgcc = subprocess.check_output(["g++", "-print-libgcc-file-name"], text=True)
+    return f"--gcc-install-dir={os.path.dirname(libgcc)}"
+
+
 def describe_tool(program):
     """Returns the program's build and its settings. `--version` lacks Debian's revision."""
     status = os.stat(shutil.which(program))
@@ -44,13 +52,15 @@ def fix(program, product):
     folder = ROOT / "build" / "tidy"
     folder.mkdir(exist_ok=True)
     (folder / "compile_commands.json").write_text(json.dumps(
-        [{"file": one.file, "directory": one.folder, "arguments": for_clang(one.command)}
+        [{"file": one.file, "directory": one.folder,
+          "arguments": [*for_clang(one.command), standard_library()]}
          for one in product]))
     return subprocess.call([f"run-{program}", "-quiet", "-fix", "-p", folder]) == 0
 
 
 def options_of(unit):
-    return [word for word in for_clang(unit.command)[1:] if word not in ("-c", unit.file)]
+    return [standard_library(),
+            *(word for word in for_clang(unit.command)[1:] if word not in ("-c", unit.file))]
 
 
 def precompile(program, header, unit):

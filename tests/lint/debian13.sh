@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Checks that every unit of the product and its tests passes the front end of Debian 13's g++
-# without a warning, for `./test debian13`. The compiler and the libraries come from this machine's
+# Checks that every unit of the product and its tests passes the front end of g++ without a warning
+# when it includes Debian 13's headers, for `./test debian13`. The libraries come from this machine's
 # Debian mirror and are only unpacked, in build/debian13/root/, which needs no root.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/../.."
@@ -9,11 +9,11 @@ source deploy/setup.sh
 folder=$PWD/build/debian13
 root=$folder/root
 
-# Prints the compiler and the libraries that deploy/setup.sh installs on Debian 13.
+# Prints the libraries that deploy/setup.sh installs on Debian 13.
 list_packages() {
   printf 'ID=debian\nVERSION_ID=13\n' >"$folder/os-release"
   RESALEHUB_OS_RELEASE=$folder/os-release bash -c 'source deploy/setup.sh; echo $DEBIAN_PACKAGES' |
-    tr ' ' '\n' | grep -xE 'g\+\+|catch2|.*-dev'
+    tr ' ' '\n' | grep -xE 'catch2|.*-dev'
 }
 
 # download PACKAGE...: puts them and all that they depend on into apt/archives/. apt keeps this
@@ -40,26 +40,12 @@ END
 # unpack PACKAGE...
 unpack() {
   local archive
-  print_step "unpacking the compiler and the libraries of Debian 13"
+  print_step "unpacking the libraries of Debian 13"
   rm -rf "$root" "$folder/apt" "$folder/build" "$folder/packages.stamp"
   download "$@"
   mkdir -p "$root"
   for archive in "$folder"/apt/archives/*.deb; do dpkg-deb --extract "$archive" "$root"; done
   rm -rf "$folder/apt"
-}
-
-# Writes the script g++. The compiler's programs need the C library of Debian 13, so they are
-# started by its loader.
-write_compiler() {
-  local libraries loader
-  libraries=$root/usr/lib/$architecture
-  loader=("$libraries"/ld-linux*)
-  cat >"$folder/g++" <<END
-#!/bin/sh
-exec "${loader[0]}" --library-path "$libraries" "$(readlink -f "$root/usr/bin/g++")" \\
-  -wrapper "${loader[0]},--library-path,$libraries" --sysroot="$root" -B "$root/usr/bin/" "\$@"
-END
-  chmod +x "$folder/g++"
 }
 
 if [ "$SYSTEM" = "debian 13" ]; then
@@ -68,16 +54,15 @@ if [ "$SYSTEM" = "debian 13" ]; then
 fi
 mkdir -p "$folder"
 install_packages
-architecture=$(g++ -print-multiarch)
+architecture=$(uname -m)-linux-gnu
 mapfile -t packages < <(list_packages)
 if [ "$(cat "$folder/packages.stamp" 2>/dev/null)" != "$root ${packages[*]}" ]; then
   unpack "${packages[@]}"
-  write_compiler
   echo "$root ${packages[*]}" >"$folder/packages.stamp"
 fi
-cmake -S . -B "$folder/build" -G Ninja -DCMAKE_CXX_COMPILER="$folder/g++" \
+cmake -S . -B "$folder/build" -G Ninja \
   -DCMAKE_SYSROOT="$root" -DCMAKE_LIBRARY_ARCHITECTURE="$architecture" \
   -DCMAKE_FIND_ROOT_PATH_MODE_PROGRAM=NEVER -DCMAKE_TRY_COMPILE_TARGET_TYPE=STATIC_LIBRARY \
   -DCMAKE_COMPILE_WARNING_AS_ERROR=ON >"$folder/configure.log" 2>&1 ||
   { tail -n 30 "$folder/configure.log" >&2; fail "cmake failed; see $folder/configure.log"; }
-exec /usr/bin/python3 tests/lint/front_end.py "$folder/build"
+exec python3 tests/lint/front_end.py "$folder/build"

@@ -44,9 +44,9 @@ done <<<"$files"
 install_linters() {
   mkdir -p build
   install_packages
-  install_missing shellcheck python3-venv
+  install_missing shellcheck
   if ! cmp -s tests/lint/requirements.txt $tools/packages.stamp; then
-    /usr/bin/python3 -m venv --clear --system-site-packages $tools
+    python3 -m venv --clear $tools
     $tools/bin/pip install --quiet --requirement tests/lint/requirements.txt
     cp tests/lint/requirements.txt $tools/packages.stamp
   fi
@@ -56,7 +56,6 @@ install_linters() {
     npm --prefix web ci --loglevel=error
     touch $installed
   fi
-  [ ${#rust[@]} = 0 ] || cargo clippy --version &>/dev/null || install_missing "$CLIPPY_PACKAGE"
 }
 
 # Clippy checks a whole crate. With --cap-lints, a finding in an exempt file does not fail it.
@@ -64,7 +63,7 @@ install_linters() {
 check_rust() {
   cargo clippy --quiet --locked --release --all-targets --manifest-path rust/Cargo.toml \
     --target-dir build/cargo --message-format json -- --cap-lints warn |
-    /usr/bin/python3 tests/lint/clippy_findings.py "$@"
+    python3 tests/lint/clippy_findings.py "$@"
 }
 
 install_linters

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Builds the whole Dockerfile with buildah, and makes a purchase in the image. It needs root and
 the Debian packages buildah and debootstrap, but no container engine. Options that are not listed
 here go to `buildah bud`.

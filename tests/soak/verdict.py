@@ -38,7 +38,7 @@ def judge(series, samples):
 
 
 def plot(all_series, samples, caption, path):
-    import matplotlib  # here, because `./test` does not install it
+    import matplotlib  # here, because it takes a second to load
     from matplotlib.figure import Figure
 
     matplotlib.rcParams.update({"svg.hashsalt": "soak", "svg.fonttype": "none", "font.size": 9})

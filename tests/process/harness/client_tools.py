@@ -19,11 +19,11 @@ SECONDS_MAX = 1200 * TIMEOUT_FACTOR
 
 
 def tool_environment():
-    """Returns an environment in which `node`, `python` and the packages' programs are those of the
+    """Returns an environment in which `python` and the packages' programs are those of the
     tools. Proxies are left out, because clients would send requests for loopback to them."""
     if not (TOOLS / "packages.stamp").exists():
         pytest.skip("the generators of clients are missing: run ./test tools")
-    folders = [TOOLS / "python/bin", TOOLS / "node/bin", TOOLS / "node_modules/.bin"]
+    folders = [TOOLS / "python/bin", TOOLS / "node_modules/.bin"]
     kept = {name: value for name, value in os.environ.items()
             if not name.lower().endswith("_proxy") and not name.startswith("PYTHON")}
     return kept | {"PATH": os.pathsep.join([*map(str, folders), os.environ["PATH"]])}

@@ -1,5 +1,5 @@
 """Generates clients with their generators' default settings, and builds the programs of
-tests/clients/ and examples/ on them. Java and Go need a JDK 17, Maven and Go, and download their
+tests/clients/ and examples/ on them. Java and Go need a JDK 25, Maven and Go, and download their
 libraries, so tests use them only with RESALEHUB_ALL_GENERATORS=1.
 
 A program named `current` takes URL, e-mail address, password, an action and its arguments:
@@ -18,7 +18,7 @@ from harness.node import ROOT
 
 EXAMPLES = ROOT / "examples"
 HAS_ALL_GENERATORS = bool(os.environ.get("RESALEHUB_ALL_GENERATORS"))
-OPENAPI_GENERATOR = "7.27.0"
+OPENAPI_GENERATOR = "7.29.0"
 OAPI_CODEGEN = "v2.9.0"
 
 

@@ -8,7 +8,7 @@ VERSIONS = (False, GREY, "previous version"), (True, GREEN, "this version")
 
 
 def draw(year, caption, path):
-    import matplotlib  # here, because `./test` does not install it
+    import matplotlib  # here, because it takes a second to load
     from matplotlib.figure import Figure
 
     matplotlib.rcParams.update({"svg.hashsalt": "soak", "svg.fonttype": "none", "font.size": 9})
