@@ -48,13 +48,13 @@ unsafe fn lend(
         let bytes = act(inner);
         (bytes.as_ptr() as usize, bytes.len())
     });
-    *size = length;
+    unsafe { *size = length };
     start as *const u8
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn resalehub_raft_start(start: *const u8, size: usize) -> *mut Guarded {
-    let bytes = borrowed(start, size);
+    let bytes = unsafe { borrowed(start, size) };
     let guarded = match catch_panic(|| Group::start(bytes)) {
         Ok(group) => Guarded { group: Some(group), failure: String::new() },
         Err(failure) => Guarded { group: None, failure },
@@ -62,181 +62,181 @@ pub unsafe extern "C" fn resalehub_raft_start(start: *const u8, size: usize) -> 
     Box::into_raw(Box::new(guarded))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn resalehub_raft_free(group: *mut Guarded) {
-    let _ = catch_panic(|| drop(Box::from_raw(group)));
+    let _ = catch_panic(|| drop(unsafe { Box::from_raw(group) }));
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_tick(group: *mut Guarded) {
     guard(group, |inner| inner.tick())
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_tick_heartbeats(group: *mut Guarded) {
     guard(group, |inner| inner.tick_heartbeats())
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_campaign(group: *mut Guarded) {
     guard(group, |inner| inner.campaign())
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_announce_commit(group: *mut Guarded) {
     guard(group, |inner| inner.announce_commit())
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn resalehub_raft_step(
     group: *mut Guarded,
     bytes: *const u8,
     size: usize,
 ) -> u8 {
-    let message = borrowed(bytes, size);
+    let message = unsafe { borrowed(bytes, size) };
     guard(group, |inner| inner.step(message) as u8)
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn resalehub_raft_forget_progress(group: *mut Guarded, member: u64) {
     guard(group, |inner| inner.forget_progress(member))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn resalehub_raft_propose(
     group: *mut Guarded,
     bytes: *const u8,
     size: usize,
 ) -> u64 {
-    let data = borrowed(bytes, size);
+    let data = unsafe { borrowed(bytes, size) };
     guard(group, |inner| inner.propose(data))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_read_index(group: *mut Guarded, context: u64) -> u8 {
     guard(group, |inner| u8::from(inner.read_index(context)))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_set_election_ticks(group: *mut Guarded, ticks: u64) {
     guard(group, |inner| inner.set_election_ticks(ticks))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_step_down(group: *mut Guarded) {
     guard(group, |inner| inner.step_down())
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_set_silent_ticks(group: *mut Guarded, ticks: u64) {
     guard(group, |inner| inner.set_silent_ticks(ticks))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_has_ready(group: *mut Guarded) -> u8 {
     guard(group, |inner| u8::from(inner.has_ready()))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn resalehub_raft_take_ready(
     group: *mut Guarded,
     size: *mut usize,
 ) -> *const u8 {
-    lend(group, size, Group::take_ready)
+    unsafe { lend(group, size, Group::take_ready) }
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_persisted(group: *mut Guarded, number: u64) {
     guard(group, |inner| inner.persisted(number))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_applied(group: *mut Guarded, index: u64) {
     guard(group, |inner| inner.applied(index))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_compact(group: *mut Guarded, index: u64) -> u8 {
     guard(group, |inner| u8::from(inner.compact(index)))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_is_leader(group: *mut Guarded) -> u8 {
     guard(group, |inner| u8::from(inner.is_leader()))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_term(group: *mut Guarded) -> u64 {
     guard(group, |inner| inner.term())
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_term_of(group: *mut Guarded, index: u64) -> u64 {
     guard(group, |inner| inner.term_of(index))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_log_bytes(group: *mut Guarded) -> u64 {
     guard(group, |inner| inner.log_bytes())
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_last_index(group: *mut Guarded) -> u64 {
     guard(group, |inner| inner.last_index())
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn resalehub_raft_change_members(
     group: *mut Guarded,
     bytes: *const u8,
     size: usize,
 ) -> u8 {
-    let wanted = borrowed(bytes, size);
+    let wanted = unsafe { borrowed(bytes, size) };
     guard(group, |inner| u8::from(inner.change_members(wanted)))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_transfer_leadership(group: *mut Guarded, to: u64) {
     guard(group, |inner| inner.transfer_leadership(to))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_is_transferring_leadership(group: *mut Guarded) -> u8 {
     guard(group, |inner| u8::from(inner.is_transferring_leadership()))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_report_snapshot(group: *mut Guarded, to: u64, arrived: u8) {
     guard(group, |inner| inner.report_snapshot(to, arrived != 0))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn resalehub_raft_report_unreachable(group: *mut Guarded, member: u64) {
     guard(group, |inner| inner.report_unreachable(member))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn resalehub_raft_members(
     group: *mut Guarded,
     size: *mut usize,
 ) -> *const u8 {
-    lend(group, size, Group::members)
+    unsafe { lend(group, size, Group::members) }
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn resalehub_raft_progress(
     group: *mut Guarded,
     size: *mut usize,
 ) -> *const u8 {
-    lend(group, size, Group::progress)
+    unsafe { lend(group, size, Group::progress) }
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn resalehub_raft_failure(
     group: *const Guarded,
     size: *mut usize,
 ) -> *const u8 {
-    let failure = &(*group).failure;
-    *size = failure.len();
+    let failure = unsafe { &(*group).failure };
+    unsafe { *size = failure.len() };
     failure.as_ptr()
 }

@@ -43,5 +43,5 @@ unsafe fn borrowed<'a>(bytes: *const u8, size: usize) -> &'a [u8] {
     if size == 0 {
         return &[];
     }
-    std::slice::from_raw_parts(bytes, size)
+    unsafe { std::slice::from_raw_parts(bytes, size) }
 }

@@ -150,10 +150,10 @@ fn add_sizes(mut picture: RgbaImage, widths: &[u32], job: &Job) -> Result<Facts,
 
 /// # Safety
 /// The pointers in `job` must be valid as picture.h describes them.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn resalehub_picture_convert(job: &Job, facts: &mut Facts) -> u8 {
-    let file = borrowed(job.bytes, job.size);
-    let widths = std::slice::from_raw_parts(job.widths, job.width_count);
+    let file = unsafe { borrowed(job.bytes, job.size) };
+    let widths = unsafe { std::slice::from_raw_parts(job.widths, job.width_count) };
     let widest = widths[widths.len() - 1];
     let convert = || add_sizes(read_picture(file, job.pixels_max, widest)?, widths, job);
     match catch_panic(convert).unwrap_or(Err(Refusal::Damaged)) {
@@ -167,7 +167,7 @@ pub unsafe extern "C" fn resalehub_picture_convert(job: &Job, facts: &mut Facts)
 
 /// # Safety
 /// `bytes` must point to `size` bytes.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn resalehub_picture_webp_to_jpeg(
     bytes: *const u8,
     size: usize,
@@ -175,7 +175,7 @@ pub unsafe extern "C" fn resalehub_picture_webp_to_jpeg(
     take: extern "C" fn(*mut c_void, *const u8, usize),
     receiver: *mut c_void,
 ) -> bool {
-    let file = borrowed(bytes, size);
+    let file = unsafe { borrowed(bytes, size) };
     let convert = || {
         let (pixels, _) = decode::decode(file, ImageFormat::WebP, pixels_max)?;
         encode_jpeg(&colour::to_srgb(pixels, None))

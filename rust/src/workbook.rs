@@ -138,9 +138,9 @@ fn read_sheets(file: &[u8], job: &Job) -> Result<(), Outcome> {
 
 /// # Safety
 /// `job.bytes` must point to `job.size` bytes.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn resalehub_workbook_read(job: &Job) -> Outcome {
-    let file = borrowed(job.bytes, job.size);
+    let file = unsafe { borrowed(job.bytes, job.size) };
     match catch_panic(|| read_sheets(file, job)) {
         Ok(Ok(())) => Outcome::ReadToEnd,
         Ok(Err(outcome)) => outcome,

@@ -31,24 +31,24 @@ static ALLOCATOR: Counting = Counting;
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         charge(layout.size());
-        System.alloc(layout)
+        unsafe { System.alloc(layout) }
     }
 
     // The default writes the zeros, so the memory of a refused picture would become resident.
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
         charge(layout.size());
-        System.alloc_zeroed(layout)
+        unsafe { System.alloc_zeroed(layout) }
     }
 
     unsafe fn realloc(&self, block: *mut u8, layout: Layout, size: usize) -> *mut u8 {
         raise_budget(layout.size());
         charge(size);
-        System.realloc(block, layout, size)
+        unsafe { System.realloc(block, layout, size) }
     }
 
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
         raise_budget(layout.size());
-        System.dealloc(block, layout)
+        unsafe { System.dealloc(block, layout) }
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::io::{BufReader, Cursor};
 
 use quick_xml::events::Event;
-use quick_xml::Reader;
+use quick_xml::{Reader, XmlVersion};
 use zip::ZipArchive;
 
 use super::number_format::NumberFormat;
@@ -28,8 +28,8 @@ fn for_each_element<const N: usize>(
     keys: [&str; N],
     mut visit: impl FnMut([String; N]),
 ) -> Result<(), Outcome> {
-    let path = archive.file_names().find(|one| one.eq_ignore_ascii_case(path));
-    let Some(path) = path.map(str::to_string) else { return Ok(()) };
+    let path = archive.file_names().flatten().find(|one| one.eq_ignore_ascii_case(path));
+    let Some(path) = path.map(String::from) else { return Ok(()) };
     let mut xml = Reader::from_reader(BufReader::new(archive.by_name(&path).map_err(damaged)?));
     xml.config_mut().check_end_names = false;
     xml.config_mut().expand_empty_elements = true;
@@ -37,18 +37,17 @@ fn for_each_element<const N: usize>(
     loop {
         buffer.clear();
         match xml.read_event_into(&mut buffer).map_err(damaged)? {
-            Event::Start(tag) if is_inside && tag.local_name().as_ref() == name.as_bytes() => {
+            Event::Start(tag) if is_inside && tag.local_name().as_ref() == name => {
                 let value_of = |key: &str| {
                     let mut all = tag.attributes();
                     let mut valid = all.with_checks(false).map_while(Result::ok);
-                    let found =
-                        valid.find(|one| one.key.local_name().as_ref() == key.as_bytes())?;
-                    Some(found.decode_and_unescape_value(xml.decoder()).ok()?.into_owned())
+                    let found = valid.find(|one| one.key.local_name().as_ref() == key)?;
+                    Some(found.normalized_value(XmlVersion::Implicit1_0).ok()?.into_owned())
                 };
                 visit(keys.map(|key| value_of(key).unwrap_or_default()));
             }
-            Event::Start(tag) => is_inside |= tag.local_name().as_ref() == parent.as_bytes(),
-            Event::End(tag) if tag.local_name().as_ref() == parent.as_bytes() => return Ok(()),
+            Event::Start(tag) => is_inside |= tag.local_name().as_ref() == parent,
+            Event::End(tag) if tag.local_name().as_ref() == parent => return Ok(()),
             Event::Eof => return Ok(()),
             _ => {}
         }
