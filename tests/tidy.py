@@ -245,11 +245,6 @@ def entities_send_only_checked_commands(tree):
                       r"\bsend_to<|\bsend\{", "{0}: use send_to(id, command), which checks both")
 
 
-def no_condition_is_inside_an_await(tree):
-    yield from search(tree, lambda path: True, r"\bco_await\b[^;]*\?",
-                      "g++ 12 miscompiles a conditional expression here: store its result first")
-
-
 def production_knows_no_tests(tree):
     yield from search(tree, lambda path: not re.match(OUTSIDE, path),
                       r"\bif\s*\(\s*!?\s*(testing|is_test|in_test|under_test)\b",
@@ -340,7 +335,6 @@ RULES = [
     locks_stay_in_allowed_files,
     rules_use_no_floats_or_unordered_containers,
     entities_send_only_checked_commands,
-    no_condition_is_inside_an_await,
     production_knows_no_tests,
     the_root_holds_no_source_file,
     lines_are_short,

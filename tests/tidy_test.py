@@ -85,9 +85,6 @@ EXAMPLES = {
     tidy.entities_send_only_checked_commands: (
         [{"actors/trade/cart.cpp": "send_to<std::variant<close>>(id, close{});"}],
         [{"actors/trade/cart.cpp": "send_to(id, close{});"}]),
-    tidy.no_condition_is_inside_an_await: (
-        [{"gateway/api/trade/carts.cpp": "co_await send(cart ? *cart : empty);\n"}],
-        [{"gateway/api/trade/carts.cpp": "co_await send(cart);\nreturn sent ? 1 : 0;\n"}]),
     tidy.production_knows_no_tests: (
         [{"cluster/node/node.cpp": "if (testing) return;\n"}],
         [{"cluster/node/node.cpp": "if (running) return;\n"}]),

@@ -132,9 +132,6 @@ struct request_context {
   auto call(const typename protocol_of<Message>::id_type& to, const Message& message) const {
     return call(request_to(to, message));
   }
-  template <class Message>  // see the second rule at `handler_result`
-  requires(!std::is_reference_v<Message> && !std::is_trivially_copyable_v<Message>) void call(
-      const typename protocol_of<Message>::id_type&, Message&&) const = delete;
 
   /// Sends a query to several entities at once. With `age`, replicas may answer it.
   template <class Message>

@@ -301,8 +301,6 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
     response.fields.emplace_back("Cache-Control", "no-store");
     co_return response;
   }
-  // Await before building the aggregate below, because g++ 12 miscompiles an await inside it: see
-  // handler_result.
   auto& loop = shared_.loop_of(co_await boost::asio::this_coro::executor);
   request_context context{.request = request,
                           .row = *matched->row,

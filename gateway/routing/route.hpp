@@ -84,15 +84,6 @@ struct raw_body_spec {
 };
 
 /// Answers a request that has passed the checks of its route. Runs on the request's loop.
-///
-/// Handlers are coroutines, and g++ 12 miscompiles some coroutines: it copies objects byte by byte,
-/// so that a short std::string in them points into the old object. Four rules avoid its bugs:
-/// - Take no lambda by value, and in a coroutine template no aggregate either.
-/// - In a `co_await` expression, initialise no aggregate that has a string or a container. Store
-///   it in a variable first.
-/// - Put no `co_await` between the braces that initialise an aggregate. Await first, then build it.
-/// - Put no conditional expression inside a `co_await` expression: both branches would be
-///   evaluated. Store the result of `a ? b : c` in a variable first.
 using handler_result = task<result<http_response>>;
 
 struct request_handler {

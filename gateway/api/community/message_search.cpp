@@ -66,7 +66,6 @@ task<result<searched_rooms>> find_unlisted_rooms(request_context& context, std::
   co_return found;
 }
 
-/// Is no coroutine, because g++ 14 crashes on one that stores a pointer to one of these functions.
 task<result<searched_rooms>> find_rooms(request_context& context, const std::string& first) {
   return first.starts_with(dropped_room_mark) ? find_unlisted_rooms(context, first)
                                               : find_listed_rooms(context, first);

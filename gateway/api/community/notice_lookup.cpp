@@ -210,9 +210,7 @@ task<void> read_service_contract(loop_state& loop, notice_lookup& to) {
   else to.facts.lacks_contracts = terms.problem().retryable();
 }
 
-/// Asks each entity that a lookup has in `Member`, once for each reader. `Member` is not a
-/// function parameter, because g++ 14 crashes on a coroutine that stores a pointer to a member of a
-/// file-local type.
+/// Asks each entity that a lookup has in `Member`, once for each reader.
 template <class Query, auto Member, class Protocol = protocol_of<Query>>
 task<void> read_for_lookups(loop_state& loop, std::vector<notice_lookup>& lookups,
                             steady_instant deadline) {
