@@ -23,7 +23,7 @@ START_TIMEOUT_S = 60
 def write_site(folder: pathlib.Path, is_static: bool) -> None:
     with tempfile.TemporaryDirectory() as sources:
         shared_files.copy_documents(shared_files.MANUAL, pathlib.Path(sources).resolve())
-        subprocess.run(["../node_modules/.bin/vite-node", "build.ts", sources, folder,
+        subprocess.run(["node", "build.ts", sources, folder,
                         "static" if is_static else "embedded"], cwd=ROOT / "web/manual", check=True)
 
 

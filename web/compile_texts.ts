@@ -1,8 +1,8 @@
 /** A Vite plugin. `import 'shop.json?compiled'` gives the parsed messages, so that the first page needs no parser. */
 import type { Plugin } from 'vite';
 
-import { compileMessage } from './src/texts/message';
-import type { MessageGroup } from './src/texts/tree';
+import { compileMessage } from './src/texts/message.ts';
+import type { MessageGroup } from './src/texts/tree.ts';
 
 /** Nested keys compress better than dotted ones. */
 export function compileFile(messages: Record<string, string>): MessageGroup {
@@ -50,6 +50,7 @@ export const compileTexts: Plugin = {
     if (!isCompiled) return null;
     const messages = Object.entries<string>(JSON.parse(json));
     const wanted = messages.filter(([key]) => !part || isFirstText(key) === (part === 'first'));
-    return { code: JSON.stringify(compileFile(Object.fromEntries(wanted))), map: null };
+    const compiled = JSON.stringify(compileFile(Object.fromEntries(wanted)));
+    return { code: `export default ${compiled};`, map: null, moduleType: 'js' };
   },
 };

@@ -1,5 +1,4 @@
 // The rules for files that tests/lint/exempt.txt does not list. `./test lint` runs ESLint in the root folder.
-// The pinned versions in package.json run on Debian 12's Node 18; the newest ones do not.
 import js from '@eslint/js';
 import reactHooks from 'eslint-plugin-react-hooks';
 import globals from 'globals';
@@ -8,6 +7,6 @@ import typescript from 'typescript-eslint';
 export default [
   js.configs.recommended,
   ...typescript.configs.recommended,
-  reactHooks.configs['recommended-latest'],
+  reactHooks.configs.flat['recommended-latest'],
   { files: ['**/*.{js,jsx,mjs,cjs}'], languageOptions: { globals: { ...globals.browser, ...globals.node } } },
 ];

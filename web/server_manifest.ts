@@ -5,10 +5,10 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 
-import type { Plugin, Rollup } from 'vite';
+import type { Plugin, Rolldown } from 'vite';
 
-import { builtInLanguages } from './src/texts/built_in';
-import { iconPaths } from './src/ui/icons';
+import { builtInLanguages } from './src/texts/built_in.ts';
+import { iconPaths } from './src/ui/icon_paths.ts';
 
 const filesWithRoutes = /\/src\/(app\.tsx|.*\/routes\.ts)$/;
 
@@ -35,7 +35,7 @@ function textsOf(language: string) {
   return { ...read('shop'), ...read('look') };
 }
 
-function drawingsIn(bundle: Rollup.OutputBundle) {
+function drawingsIn(bundle: Rolldown.OutputBundle) {
   return Object.values(bundle).flatMap((file) =>
     (file.type === 'asset' ? file.originalFileNames : [])
       .filter((source) => source.includes('src/drawings/'))

@@ -1,10 +1,10 @@
 import optimizeLocales from '@react-aria/optimize-locales-plugin';
 import { defineConfig } from 'vite';
 
-import { copyWithoutHas, lowerToOldestBrowsers } from './browsers/plugins';
-import { compileTexts } from './compile_texts';
-import { emitLicences } from './emit_licences';
-import { serverManifest } from './server_manifest';
+import { copyWithoutHas, lowerToOldestBrowsers } from './browsers/plugins.ts';
+import { compileTexts } from './compile_texts.ts';
+import { emitLicences } from './emit_licences.ts';
+import { serverManifest } from './server_manifest.ts';
 
 const node = process.env.RESALEHUB_URL ?? 'http://127.0.0.1:8080';
 const proxy = { '/v1': { target: node, ws: true, changeOrigin: false }, '/manual/': node };
@@ -29,7 +29,7 @@ export default defineConfig({
     assetsInlineLimit: 0, // drawings and fonts are files, so that the browser loads them when it needs them
     cssCodeSplit: false, // Vite never asks again for the styles of a page that it failed to load once
     modulePreload: { polyfill: false },
-    rollupOptions: {
+    rolldownOptions: {
       input: ['index.html', 'console.html'],
       // "use client" in libraries means nothing here.
       onwarn: (warning, warn) => warning.code === 'MODULE_LEVEL_DIRECTIVE' || warn(warning),

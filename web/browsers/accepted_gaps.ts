@@ -24,12 +24,11 @@ export const acceptedIn: Record<string, string[]> = {
   'src/market/countries.ts': ['.getTimeZones()'],
   'src/ui/photos/png_colours.ts': ['CompressionStream'],
   '@formatjs/icu-messageformat-parser': ['.getHourCycles()'],
+  altcha: ['navigator.deviceMemory'],
   'react-aria': ['.getTextInfo()', '.checkVisibility()'],
-  'react-router-dom': ['.startViewTransition()'],
+  'react-router': ['.startViewTransition()', 'FormData with a submitter'],
   // React uses the submitter only for a function as a form's `action`, which the shop does not have.
   'react-dom': ['navigator.connection', 'FormData with a submitter'],
-  // It makes the expression only for `serverVerificationFields`, which is off.
-  altcha: ['navigator.deviceMemory', 'lookbehind'],
 
   // These are other methods with the name of a new built-in.
   'assets/libheif.js': ['.grow()'],

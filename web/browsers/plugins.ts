@@ -2,14 +2,14 @@
 import hasPseudo from 'css-has-pseudo';
 import { browserslistToTargets } from 'lightningcss';
 import postcss from 'postcss';
-import type { Plugin, Rollup } from 'vite';
+import type { Plugin, Rolldown } from 'vite';
 
-import { acceptedEverywhere, acceptedIn } from './accepted_gaps';
-import { findScriptGaps } from './script_gaps';
-import { findStyleGaps } from './style_gaps';
-import { type Gaps, oldestBrowsers } from './support';
+import { acceptedEverywhere, acceptedIn } from './accepted_gaps.ts';
+import { findScriptGaps } from './script_gaps.ts';
+import { findStyleGaps } from './style_gaps.ts';
+import { type Gaps, oldestBrowsers } from './support.ts';
 
-const esbuildTargets = oldestBrowsers.map((browser) => browser.replace('ios_saf', 'ios').replace(' ', ''));
+const scriptTargets = oldestBrowsers.map((browser) => browser.replace('ios_saf', 'ios').replace(' ', ''));
 
 const copyOf = (fileName: string): string => fileName.replace(/\.css$/, '-without-has.css');
 
@@ -25,7 +25,7 @@ function describe(source: string, gaps: Gaps): string[] {
 }
 
 /** A chunk's modules are checked without their unused parts. Workers and unchanged libraries are assets. */
-function faultsOf(file: Rollup.OutputAsset | Rollup.OutputChunk, bundle: Rollup.OutputBundle): string[] {
+function faultsOf(file: Rolldown.OutputAsset | Rolldown.OutputChunk, bundle: Rolldown.OutputBundle): string[] {
   if (file.type === 'chunk')
     return Object.entries(file.modules).flatMap(([id, { code }]) => describe(sourceOf(id), findScriptGaps(code ?? '')));
   const withoutHash = file.fileName.replace(/-[\w-]{8}((?:-without-has)?\.\w+)$/, '$1');
@@ -54,7 +54,7 @@ export const lowerToOldestBrowsers = (): Plugin => ({
   name: 'oldest-browsers',
   config: () => ({
     css: { transformer: 'lightningcss', lightningcss: { targets: browserslistToTargets(oldestBrowsers) } },
-    build: { target: esbuildTargets, cssMinify: 'lightningcss' },
+    build: { target: scriptTargets, cssMinify: 'lightningcss' },
   }),
   generateBundle: {
     order: 'post',

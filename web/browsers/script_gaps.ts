@@ -5,7 +5,7 @@
 import type { Identifier } from '@mdn/browser-compat-data/types';
 import { parseAst } from 'vite';
 
-import { type Gaps, mdn, noteGap, partOf } from './support';
+import { type Gaps, mdn, noteGap, partOf } from './support.ts';
 
 interface SyntaxNode {
   type: string;
@@ -93,7 +93,7 @@ export function findScriptGaps(code: string): Gaps {
       (node.type === 'NewExpression' || partOf(mdn.api, callee.name) || partOf(mdn.api.Window, callee.name))
     )
       checkGlobal(callee.name);
-    // esbuild turns a regular expression that it cannot lower into such a call, which fails only when it runs.
+    // Oxc turns a regular expression that it cannot lower into such a call, which fails only when it runs.
     if (callee?.name === 'RegExp') checkPattern(gaps, JSON.stringify(given[0] ?? ''), `${given[1]?.value ?? ''}`);
     if (callee?.name === 'FormData' && given.length > 1)
       noteGap(gaps, 'FormData with a submitter', mdn.api.FormData?.FormData?.submitter);

@@ -2,7 +2,7 @@
 import type { Identifier } from '@mdn/browser-compat-data/types';
 import { type Container, type Declaration, parse } from 'postcss';
 
-import { type Gaps, mdn, noteGap, partOf } from './support';
+import { type Gaps, mdn, noteGap, partOf } from './support.ts';
 
 const { properties, selectors, types, 'at-rules': atRules } = mdn.css;
 

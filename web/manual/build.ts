@@ -7,15 +7,15 @@ import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import Eleventy from '@11ty/eleventy';
-import { build, type Rollup } from 'vite';
+import { build, type Rolldown } from 'vite';
 
-import { lowerToOldestBrowsers } from '../browsers/plugins';
-import { addressOf, indexPath } from './addresses';
-import { renderLayout, type Site } from './layout';
-import { type Page, renderPage } from './markdown';
-import { movedPages, renderRedirect } from './moved_pages';
-import { readParts } from './navigation';
-import { searchEntries } from './search_entries';
+import { lowerToOldestBrowsers } from '../browsers/plugins.ts';
+import { addressOf, indexPath } from './addresses.ts';
+import { renderLayout, type Site } from './layout.ts';
+import { type Page, renderPage } from './markdown.ts';
+import { movedPages, renderRedirect } from './moved_pages.ts';
+import { readParts } from './navigation.ts';
+import { searchEntries } from './search_entries.ts';
 
 const here = posix.dirname(fileURLToPath(import.meta.url));
 const licenceFiles = [
@@ -36,9 +36,9 @@ async function writeAssets(folder: string): Promise<Pick<Site, 'script' | 'style
       outDir: folder,
       modulePreload: false,
       reportCompressedSize: false,
-      rollupOptions: { input: `${here}/browser/main.ts` },
+      rolldownOptions: { input: `${here}/browser/main.ts` },
     },
-  })) as Rollup.RollupOutput;
+  })) as Rolldown.RolldownOutput;
   const styles = output.find(({ fileName }) => /main-.*\.css$/.test(fileName))!;
   return { script: output[0].fileName, styles: styles.fileName };
 }

@@ -1,7 +1,7 @@
 /** The HTML around a page. The program's content security policy forbids inline scripts. */
-import { indexPath, linkTo } from './addresses';
-import { escapeHtml, type Page } from './markdown';
-import { type Part, renderNavigation } from './navigation';
+import { indexPath, linkTo } from './addresses.ts';
+import { escapeHtml, type Page } from './markdown.ts';
+import { type Part, renderNavigation } from './navigation.ts';
 
 const referencePath = 'docs/api/reference.md';
 

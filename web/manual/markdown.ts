@@ -4,7 +4,7 @@ import Slugger from 'github-slugger';
 import highlighter from 'highlight.js/lib/common';
 import MarkdownIt, { type Token } from 'markdown-it';
 
-import { translateLink } from './addresses';
+import { translateLink } from './addresses.ts';
 
 export interface Section {
   level: number;
@@ -66,7 +66,7 @@ function translateLinks(path: string, tokens: Token[]): void {
   for (const token of tokens.flatMap((block) => block.children ?? [])) {
     for (const name of ['href', 'src']) {
       const target = token.attrGet(name);
-      if (target) token.attrSet(name, translateLink(path, target));
+      if (target) token.attrSet(name, translateLink(path, `${target}`));
     }
   }
 }

@@ -3,8 +3,8 @@ import { posix } from 'node:path';
 
 import { slug } from 'github-slugger';
 
-import { addressOf, indexPath, linkTo } from './addresses';
-import { escapeHtml } from './markdown';
+import { addressOf, indexPath, linkTo } from './addresses.ts';
+import { escapeHtml } from './markdown.ts';
 
 /** An entry without a path is the title of a group. */
 interface Entry {

@@ -1,8 +1,8 @@
 /** Turns the pages into the entries that the browser searches, one for each section. */
-import { addressOf, indexPath } from './addresses';
-import type { SearchEntry } from './browser/search_index';
-import type { Page } from './markdown';
-import { findPart, type Part } from './navigation';
+import { addressOf, indexPath } from './addresses.ts';
+import type { SearchEntry } from './browser/search_index.ts';
+import type { Page } from './markdown.ts';
+import { findPart, type Part } from './navigation.ts';
 
 export function searchEntries(parts: Part[], { path, title, sections }: Page): SearchEntry[] {
   if (path === indexPath) return [];

@@ -8,8 +8,8 @@ import {
   RouterProvider,
   useLocation,
   useRouteError,
-} from 'react-router-dom';
-import type { RouteObject } from 'react-router-dom';
+} from 'react-router';
+import type { RouteObject } from 'react-router';
 
 import { queryClient, useMe } from './api/queries';
 import { hasSession } from './api/session';
@@ -172,7 +172,8 @@ export function App() {
   return (
     <QueryClientProvider client={queryClient}>
       <HasRoute value={hasRoute}>
-        <RouterProvider router={router} />
+        {/* In a transition, a field whose value is in the address would lag behind the keyboard. */}
+        <RouterProvider router={router} useTransitions={false} />
       </HasRoute>
     </QueryClientProvider>
   );

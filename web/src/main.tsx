@@ -33,7 +33,7 @@ const pageCode = new Promise<void>((resolve) => {
 });
 
 applyScheme();
-// With a top-level await, Rollup would split the first page into many files, which compress worse.
+// With a top-level await, Rolldown would split the first page into many files, which compress worse.
 void loadStorefront()
   .then(prefetchListings)
   .then(() => Promise.all([loadTexts(), account, pageCode]))

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 
-import { build, type Rollup } from 'vite';
+import { build, type Rolldown } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { lowerToOldestBrowsers } from '../browsers/plugins';
@@ -19,8 +19,8 @@ async function built(script: string, styles = ''): Promise<string> {
     configFile: false,
     logLevel: 'silent',
     plugins: [lowerToOldestBrowsers()],
-    build: { write: false, rollupOptions: { input: `${root}/main.js` } },
-  })) as Rollup.RollupOutput;
+    build: { write: false, rolldownOptions: { input: `${root}/main.js` } },
+  })) as Rolldown.RolldownOutput;
   return output.map((file) => (file.type === 'chunk' ? file.code : file.source)).join('\n');
 }
 

@@ -1,7 +1,7 @@
 /** The owner's books: the journal of a period, and the invoiced months. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link, useSearchParams } from 'react-router-dom';
+import { Link, useSearchParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import type { components } from '../api/schema';

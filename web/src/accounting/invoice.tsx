@@ -1,6 +1,6 @@
 /** An invoice or credit note, made for printing. */
 import { useQuery } from '@tanstack/react-query';
-import { Link, useParams } from 'react-router-dom';
+import { Link, useParams } from 'react-router';
 
 import { countryName, formatMoney } from '../texts/format';
 import { currentLanguage, useTexts } from '../texts/language';

@@ -2,7 +2,7 @@
 import './books.css';
 
 import { queryOptions } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import type { components } from '../api/schema';

@@ -1,5 +1,5 @@
 /** All invoices and credit notes of one month. */
-import { useParams } from 'react-router-dom';
+import { useParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { csvSeparator, DownloadLink } from '../office/download';

@@ -1,6 +1,6 @@
 /** The invoices and credit notes of one person, for that person or an administrator. */
 import { useQuery } from '@tanstack/react-query';
-import { useParams } from 'react-router-dom';
+import { useParams } from 'react-router';
 
 import { useTexts } from '../texts/language';
 import { useToolTexts } from '../texts/tool_texts';

@@ -1,6 +1,6 @@
 /** A seller's statement of one month, for the seller or staff. */
 import { useQuery } from '@tanstack/react-query';
-import { Link, useParams, useSearchParams } from 'react-router-dom';
+import { Link, useParams, useSearchParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { personQuery, useMe } from '../api/queries';

@@ -1,6 +1,6 @@
 /** The sections of the books with the VAT records, and with the VAT numbers of businesses. */
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { useAction } from '../ui/action';

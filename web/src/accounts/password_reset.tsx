@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useLocation, useNavigate } from 'react-router-dom';
+import { useLocation, useNavigate } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { enterSession, type SentCode, sessionChoices } from '../api/sign_in';

@@ -2,7 +2,7 @@
 import './person.css';
 
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { useParams } from 'react-router-dom';
+import { useParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { absenceQuery, listingsQuery, personQuery, useFirstCursor, useMe } from '../api/queries';

@@ -1,6 +1,6 @@
 /** The page of the link with which a member of staff enrols a second factor. The token is the address's fragment. */
 import { useQuery } from '@tanstack/react-query';
-import { Navigate, useLocation, useNavigate } from 'react-router-dom';
+import { Navigate, useLocation, useNavigate } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { queryClient, useMe } from '../api/queries';

@@ -3,7 +3,7 @@ import '../ui/account.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { queryClient, useMe } from '../api/queries';

@@ -2,7 +2,7 @@
 import '../ui/sign_in.css';
 
 import { useEffect, useState } from 'react';
-import { useLocation } from 'react-router-dom';
+import { useLocation } from 'react-router';
 
 import { signInPrompt } from '../api/prompts';
 import { useMe } from '../api/queries';

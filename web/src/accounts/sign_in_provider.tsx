@@ -1,6 +1,6 @@
 /** The page to which the OpenID Connect provider sends the browser back. */
 import { useEffect, useState } from 'react';
-import { Navigate, useNavigate } from 'react-router-dom';
+import { Navigate, useNavigate } from 'react-router';
 
 import { api, bodyOf, keyed, Problem } from '../api/client';
 import {

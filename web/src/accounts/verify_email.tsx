@@ -1,6 +1,6 @@
 /** The page of the link that a sign-up mails. The secret is the address's fragment. */
 import { useQuery } from '@tanstack/react-query';
-import { Link, useLocation } from 'react-router-dom';
+import { Link, useLocation } from 'react-router';
 
 import { api, bodyOf, Problem } from '../api/client';
 import { meQuery, queryClient, useMe } from '../api/queries';

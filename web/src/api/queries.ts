@@ -1,7 +1,7 @@
 /** Queries that several pages share, and their live updates. */
 import { type InfiniteData, QueryClient, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
-import { useSearchParams } from 'react-router-dom';
+import { useSearchParams } from 'react-router';
 
 import { pause, spread } from './busy';
 import { findCart } from './cart';

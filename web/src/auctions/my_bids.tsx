@@ -1,5 +1,5 @@
 /** The auctions in which one has bid. */
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf, Problem } from '../api/client';
 import { useTexts } from '../texts/language';

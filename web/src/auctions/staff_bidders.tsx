@@ -1,6 +1,6 @@
 /** The people behind the bids of an auction, for staff. It shows nothing for a listing without bids. */
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { reload } from '../api/queries';

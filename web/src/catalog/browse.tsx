@@ -2,7 +2,7 @@
 import './browse.css';
 
 import { Suspense, useState, useSyncExternalStore } from 'react';
-import { Link, useNavigate, useParams } from 'react-router-dom';
+import { Link, useNavigate, useParams } from 'react-router';
 
 import { useFirstCursor } from '../api/queries';
 import type { SearchFilters } from '../api/types';

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import { useLocation } from 'react-router-dom';
+import { useLocation } from 'react-router';
 
 import { listAddress, listParameters } from './addresses';
 import { validFilters } from './field_filters';

@@ -1,5 +1,5 @@
 /** The way through the tree of categories: a strip of pictures at its top, and plain links within a search. */
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { type Category, pathTo, translate, useStorefront } from '../market/storefront';
 import { useTexts } from '../texts/language';

@@ -1,4 +1,4 @@
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import type { SearchFilters } from '../api/types';
 import { storefront } from '../market/storefront';

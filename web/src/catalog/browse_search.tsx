@@ -3,7 +3,7 @@ import './browse_search.css';
 
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type KeyboardEvent, useEffect, useState } from 'react';
-import { useLocation, useNavigate } from 'react-router-dom';
+import { useLocation, useNavigate } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { useTexts } from '../texts/language';

@@ -2,7 +2,7 @@
 import './browse_sheet.css';
 
 import { type ReactNode, useEffect, useRef } from 'react';
-import { NavigationType, useBlocker } from 'react-router-dom';
+import { NavigationType, useBlocker } from 'react-router';
 
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';

@@ -1,6 +1,6 @@
 /** The row of chips above a list of listings. A wide screen has links for sorting instead of the chips for parts. */
 import { Suspense } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import type { SearchFilters, SearchPage } from '../api/types';
 import { translate } from '../market/storefront';

@@ -1,4 +1,4 @@
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { useMe } from '../api/queries';
 import { useTexts } from '../texts/language';

@@ -3,7 +3,7 @@ import './listing.css';
 
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
-import { Link, useParams } from 'react-router-dom';
+import { Link, useParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { listingsQuery, useListing, useMe } from '../api/queries';

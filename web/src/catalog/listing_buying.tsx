@@ -1,7 +1,7 @@
 /** What a visitor can do on the page of a listing: buy, make an offer, or write to the seller. */
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
-import { Link, useNavigate } from 'react-router-dom';
+import { Link, useNavigate } from 'react-router';
 
 import { openCart } from '../api/cart';
 import { api, bodyOf, keyed, Problem } from '../api/client';

@@ -1,6 +1,6 @@
 /** The seller's card on the page of a listing. gateway/pages/listing_page.cpp writes the same markup. */
 import type { ReactNode } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import type { Listing } from '../api/types';
 import { PersonMark } from '../community/marks';

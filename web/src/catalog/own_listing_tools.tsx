@@ -1,5 +1,5 @@
 /** The part of a listing's page that only its seller sees. */
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import type { Listing } from '../api/types';
 import { ExtrasLink } from '../extras/listing_link';

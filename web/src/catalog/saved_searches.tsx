@@ -1,6 +1,6 @@
 /** Saved searches and followed sellers. With an id, as in the link of an alert, the page opens that search. */
 import { useQuery } from '@tanstack/react-query';
-import { Link, Navigate, useParams } from 'react-router-dom';
+import { Link, Navigate, useParams } from 'react-router';
 
 import { addressOf } from './filters';
 import type { SavedSearch } from '../api/types';

@@ -3,7 +3,7 @@ import './listing_form.css';
 import './sell.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link, useSearchParams } from 'react-router-dom';
+import { Link, useSearchParams } from 'react-router';
 
 import { OwnTaxRequest } from '../accounting/tax_record';
 import { api, bodyOf } from '../api/client';

@@ -3,7 +3,7 @@ import './sell_listing.css';
 
 import { useInfiniteQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link, useNavigate, useParams } from 'react-router-dom';
+import { Link, useNavigate, useParams } from 'react-router';
 
 import { api, bodyOf, keyed } from '../api/client';
 import { roomsQuery, useListing } from '../api/queries';

@@ -1,6 +1,6 @@
 /** A new listing. The first one also opens the seller account. */
 import { useQuery } from '@tanstack/react-query';
-import { Navigate, useNavigate } from 'react-router-dom';
+import { Navigate, useNavigate } from 'react-router';
 
 import { api, bodyOf, keyed, Problem } from '../api/client';
 import { queryClient, useMe } from '../api/queries';

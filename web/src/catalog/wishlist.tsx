@@ -1,6 +1,6 @@
 /** The listings that a person has saved, with the price below which each one alerts. */
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { reload } from '../api/queries';

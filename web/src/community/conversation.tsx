@@ -2,7 +2,7 @@
 import './messages.css';
 
 import { Fragment, useEffect, useState } from 'react';
-import { Link, useParams } from 'react-router-dom';
+import { Link, useParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { useIsLive } from '../api/live';

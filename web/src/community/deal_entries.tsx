@@ -1,6 +1,6 @@
 /** The steps of a deal as entries of its conversation. An offer or an order has its buttons at its latest step. */
 import type { ReactNode } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { useMe } from '../api/queries';
 import type { Offer, Order, Question } from '../api/types';

@@ -1,7 +1,7 @@
 /** What stands between the head of a conversation and its messages: the thing, and the way to the next step. */
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf, keyed } from '../api/client';
 import { listingQuery, useMe } from '../api/queries';

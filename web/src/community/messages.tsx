@@ -3,7 +3,7 @@ import './messages.css';
 
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { Link, useSearchParams } from 'react-router-dom';
+import { Link, useSearchParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { useRoom } from './conversation_queries';

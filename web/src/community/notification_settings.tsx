@@ -3,7 +3,7 @@ import './notifications.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { settingsQuery } from '../api/sign_in';

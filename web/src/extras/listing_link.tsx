@@ -1,4 +1,4 @@
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import type { Listing } from '../api/types';
 import { useStorefront } from '../market/storefront';

@@ -2,7 +2,7 @@
 import '../ui/account.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link, useSearchParams } from 'react-router-dom';
+import { Link, useSearchParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { useListing } from '../api/queries';

@@ -5,7 +5,7 @@ import './extras.css';
 import { useState } from 'react';
 import { Label } from 'react-aria-components/Label';
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
-import { Link, useLocation, useNavigate } from 'react-router-dom';
+import { Link, useLocation, useNavigate } from 'react-router';
 
 import { api, bodyOf, keyed, serverNow } from '../api/client';
 import { queryClient, useMe } from '../api/queries';

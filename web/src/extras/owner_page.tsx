@@ -2,7 +2,7 @@
 import './extras.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { AddButton } from '../market/owner/add_button';
 import { ProblemAt, useDraft } from '../market/owner/draft';

@@ -2,7 +2,7 @@
 import '../trade/checkout.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link, useNavigate, useParams, useSearchParams } from 'react-router-dom';
+import { Link, useNavigate, useParams, useSearchParams } from 'react-router';
 
 import { api, bodyOf, serverNow } from '../api/client';
 import { queryClient, useListing } from '../api/queries';

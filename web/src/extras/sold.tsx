@@ -2,7 +2,7 @@
 import '../ui/account.css';
 
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { Confirmation } from '../market/owner/confirmation';

@@ -3,7 +3,7 @@ import '../ui/next_step.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { reload, useMe } from '../api/queries';

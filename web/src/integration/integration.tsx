@@ -1,7 +1,7 @@
 /** How a seller connects a system of their own: webhook endpoints, and the way to the event log. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf, keyed } from '../api/client';
 import { useToolTexts } from '../texts/tool_texts';

@@ -1,7 +1,7 @@
 /** One webhook endpoint: its deliveries with their attempts, and its settings. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link, useNavigate, useParams, useSearchParams } from 'react-router-dom';
+import { Link, useNavigate, useParams, useSearchParams } from 'react-router';
 
 import { api, bodyOf, keyed } from '../api/client';
 import { queryClient } from '../api/queries';

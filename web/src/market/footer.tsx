@@ -1,7 +1,7 @@
 import './footer.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { useTexts } from '../texts/language';
 import { legalQuery } from '../ui/legal';

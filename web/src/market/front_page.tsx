@@ -3,7 +3,7 @@ import './front_page.css';
 
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { Link, useLocation } from 'react-router-dom';
+import { Link, useLocation } from 'react-router';
 
 import { Problem } from '../api/client';
 import { listingQuery, queryClient } from '../api/queries';

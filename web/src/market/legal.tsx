@@ -1,6 +1,6 @@
 /** A revision of the terms, the privacy notice or the imprint. */
 import { useQuery } from '@tanstack/react-query';
-import { Link, useParams, useSearchParams } from 'react-router-dom';
+import { Link, useParams, useSearchParams } from 'react-router';
 
 import { KeptByLaw } from '../accounting/tax_retention';
 import { formatDate } from '../texts/format';

@@ -1,5 +1,5 @@
 /** Points a seller to announced fees. Those who began to sell after the announcement have no mail about it. */
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';

@@ -1,6 +1,6 @@
 /** A page that the owner has written, such as "About us". */
 import { useQuery } from '@tanstack/react-query';
-import { useParams } from 'react-router-dom';
+import { useParams } from 'react-router';
 
 import { ownPageQuery } from '../api/queries';
 import { useTexts } from '../texts/language';

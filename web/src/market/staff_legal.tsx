@@ -1,6 +1,6 @@
 /** An administrator's editor for the legal pages. */
 import { useQuery } from '@tanstack/react-query';
-import { Link, useSearchParams } from 'react-router-dom';
+import { Link, useSearchParams } from 'react-router';
 
 import { api, bodyOf, keyed, type Problem } from '../api/client';
 import { queryClient } from '../api/queries';

@@ -1,6 +1,6 @@
 /** Shows a person's membership in place of a page that a closed market would refuse. The server does the refusing. */
 import { Suspense } from 'react';
-import { Outlet, useLocation } from 'react-router-dom';
+import { Outlet, useLocation } from 'react-router';
 
 import { useMe } from '../api/queries';
 import { useStorefront } from '../market/storefront';

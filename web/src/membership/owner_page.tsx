@@ -1,6 +1,6 @@
 /** The owner closes the market, and chooses the people who may look, join, list and buy. */
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { serverNow } from '../api/client';
 import { useDraft } from '../market/owner/draft';

@@ -2,7 +2,7 @@
 import './membership.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link, useLocation } from 'react-router-dom';
+import { Link, useLocation } from 'react-router';
 
 import { SignUpForm } from '../accounts/sign_up';
 import { Welcome } from '../accounts/welcome';

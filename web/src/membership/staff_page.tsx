@@ -1,7 +1,7 @@
 /** The requests, members and invitations of a closed market. */
 import './membership.css';
 
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { useToolTexts } from '../texts/tool_texts';

@@ -1,6 +1,6 @@
 /** A person's used credit. It shows nothing without the safeguards, or while none is used. */
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { reload } from '../api/queries';

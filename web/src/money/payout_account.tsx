@@ -1,7 +1,7 @@
 /** A seller's payout account, and the way to the provider's form. */
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
-import { useNavigate, useSearchParams } from 'react-router-dom';
+import { useNavigate, useSearchParams } from 'react-router';
 
 import { api, bodyOf, Problem } from '../api/client';
 import { queryClient, useMe } from '../api/queries';

@@ -3,7 +3,7 @@ import './payouts.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link, useSearchParams } from 'react-router-dom';
+import { Link, useSearchParams } from 'react-router';
 
 import { collectsTaxData, OwnTaxRequest } from '../accounting/tax_record';
 import { api, bodyOf } from '../api/client';

@@ -2,7 +2,7 @@
 import './staff_money.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import type { components } from '../api/schema';

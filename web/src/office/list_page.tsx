@@ -2,7 +2,7 @@
 import './list_page.css';
 
 import type { ReactNode } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { colon, formatMoney, shownTimeZone } from '../texts/format';
 import { currentLanguage } from '../texts/language';

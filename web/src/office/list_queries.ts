@@ -1,6 +1,6 @@
 /** The staff's lists in the API, and their filters, which the pages keep in the address. */
 import { useQuery } from '@tanstack/react-query';
-import { useSearchParams } from 'react-router-dom';
+import { useSearchParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import type { paths } from '../api/schema';

@@ -1,5 +1,5 @@
 /** All listings of the market, for staff. */
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { categoryName } from '../catalog/category';
 import { formatMoney } from '../texts/format';

@@ -1,5 +1,5 @@
 /** All orders of the market, for support. */
-import { Link, useNavigate } from 'react-router-dom';
+import { Link, useNavigate } from 'react-router';
 
 import { colon, formatMoney } from '../texts/format';
 import type { ToolTexts } from '../texts/keys';

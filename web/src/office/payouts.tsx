@@ -1,5 +1,5 @@
 /** All payouts of the market, for support. */
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { formatMoney } from '../texts/format';
 import { useToolTexts } from '../texts/tool_texts';

@@ -1,6 +1,6 @@
 /** All accounts of the market, for staff. */
 import { useState } from 'react';
-import { Link, useNavigate } from 'react-router-dom';
+import { Link, useNavigate } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { Invitations } from '../staff/invitations';

@@ -1,6 +1,6 @@
 /** A person's balance and newest listings, sales and purchases, as far as the viewer's role may see them. */
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { useStorefront } from '../market/storefront';

@@ -4,7 +4,7 @@ import './campaign.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { useParams } from 'react-router-dom';
+import { useParams } from 'react-router';
 
 import { api, bodyOf, serverNow } from '../api/client';
 import type { Campaign, CampaignSettings } from '../api/types';

@@ -2,7 +2,7 @@
 import '../ui/account.css';
 import './campaign.css';
 
-import { Link, useNavigate } from 'react-router-dom';
+import { Link, useNavigate } from 'react-router';
 
 import { api, bodyOf, keyed } from '../api/client';
 import type { Campaign, CampaignSettings } from '../api/types';

@@ -1,6 +1,6 @@
 /** Asks the carrier about the parcels of a checkout, and asks the buyer for the parts that the carrier lacks. */
 import { useQueries } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf, Problem } from '../api/client';
 import { queryClient } from '../api/queries';

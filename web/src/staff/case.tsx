@@ -1,6 +1,6 @@
 /** A decision about one's own content, and the appeal against it. */
 import { useQuery } from '@tanstack/react-query';
-import { Navigate, useParams } from 'react-router-dom';
+import { Navigate, useParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { reload } from '../api/queries';

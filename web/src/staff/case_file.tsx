@@ -1,6 +1,6 @@
 /** Everything that a moderator reads before a decision: the author, the content, the reports and the past. */
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { personQuery } from '../api/queries';

@@ -1,7 +1,7 @@
 /** The page of the link with which a person joins the staff. The token is the address's fragment. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { useLocation, useNavigate } from 'react-router-dom';
+import { useLocation, useNavigate } from 'react-router';
 
 import { SignInForm } from '../accounts/sign_in';
 import { SignUpForm } from '../accounts/sign_up';

@@ -1,6 +1,6 @@
 /** The report of a person without an account, with the elements of Article 16(2) of the Digital Services Act. */
 import { useState } from 'react';
-import { useNavigate } from 'react-router-dom';
+import { useNavigate } from 'react-router';
 
 import { api, bodyOf, keyed, Problem } from '../api/client';
 import { useMe } from '../api/queries';

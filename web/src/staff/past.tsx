@@ -1,7 +1,7 @@
 /** The open and the decided objections to a person's content and account. */
 import './case.css';
 
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import type { Case } from '../api/types';

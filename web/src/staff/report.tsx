@@ -1,5 +1,5 @@
 /** Reports a listing, a message, a person or other content. */
-import { useNavigate, useParams } from 'react-router-dom';
+import { useNavigate, useParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { useMe } from '../api/queries';

@@ -1,6 +1,6 @@
 /** The statement of reasons for one's own restriction, and the appeal. The link of its e-mail needs no session. */
 import { useQuery } from '@tanstack/react-query';
-import { Link, Navigate } from 'react-router-dom';
+import { Link, Navigate } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { reload, useMe } from '../api/queries';

@@ -1,5 +1,5 @@
 /** The routes of the staff's pages. app.tsx loads this file when one of them is opened. */
-import type { RouteObject } from 'react-router-dom';
+import type { RouteObject } from 'react-router';
 
 import { page, toolPage } from '../ui/lazy_page';
 

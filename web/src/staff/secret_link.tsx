@@ -1,6 +1,6 @@
 /** What the pages behind the secret link of an e-mail have in common. */
 import type { ComponentProps } from 'react';
-import { Link, useLocation, useParams } from 'react-router-dom';
+import { Link, useLocation, useParams } from 'react-router';
 
 import { Problem } from '../api/client';
 import { useTexts } from '../texts/language';

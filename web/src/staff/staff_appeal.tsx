@@ -1,6 +1,6 @@
 /** The restriction of an account or its payouts, and the decision on its appeal. */
 import { useQuery } from '@tanstack/react-query';
-import { Link, useParams } from 'react-router-dom';
+import { Link, useParams } from 'react-router';
 
 import { api, bodyOf, keyed } from '../api/client';
 import { reload, useMe } from '../api/queries';

@@ -1,7 +1,7 @@
 /** The audit log, newest first. */
 import './desks/desks.css';
 
-import { useSearchParams } from 'react-router-dom';
+import { useSearchParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { useToolTexts } from '../texts/tool_texts';

@@ -1,6 +1,6 @@
 /** One case by its address. An open case can be decided, unless a colleague has it or must decide it. */
 import { useQuery } from '@tanstack/react-query';
-import { useNavigate, useParams } from 'react-router-dom';
+import { useNavigate, useParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { useMe } from '../api/queries';

@@ -1,7 +1,7 @@
 /** The sellers with a negative balance, and the request to write a debt off. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf, keyed } from '../api/client';
 import type { components } from '../api/schema';

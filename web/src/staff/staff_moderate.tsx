@@ -1,5 +1,5 @@
 /** What a moderator can do with content that they have come across. Opening this page changes nothing. */
-import { useNavigate, useParams } from 'react-router-dom';
+import { useNavigate, useParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { StaffBidders } from '../auctions/staff_bidders';

@@ -3,7 +3,7 @@ import './staff_person.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link, useParams } from 'react-router-dom';
+import { Link, useParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { reload, useMe } from '../api/queries';

@@ -3,7 +3,7 @@ import '../ui/account.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link, useNavigate, useSearchParams } from 'react-router-dom';
+import { Link, useNavigate, useSearchParams } from 'react-router';
 
 import { api, bodyOf, keyed, lastRefusal } from '../api/client';
 import { useMe } from '../api/queries';

@@ -1,6 +1,6 @@
 /** One's own conversation with support. */
 import { useQuery } from '@tanstack/react-query';
-import { useParams } from 'react-router-dom';
+import { useParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { useTexts } from '../texts/language';

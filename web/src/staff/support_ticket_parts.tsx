@@ -2,7 +2,7 @@
 import './case.css';
 
 import type { ReactNode } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf, keyed } from '../api/client';
 import { reload } from '../api/queries';

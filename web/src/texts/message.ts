@@ -5,7 +5,7 @@
 import compile from 'icu-minify/compile';
 import type { CompiledMessage } from 'icu-minify/format';
 
-import { isPlain } from './plain';
+import { isPlain } from './plain.ts';
 
 /** A Unicode noncharacter. It hides `<` from the parser, which would read a tag. */
 const lessThan = '\uFDD0';

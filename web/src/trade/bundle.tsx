@@ -3,7 +3,7 @@ import './bundle.css';
 
 import { keepPreviousData, useInfiniteQuery, useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { useNavigate, useParams, useSearchParams } from 'react-router-dom';
+import { useNavigate, useParams, useSearchParams } from 'react-router';
 
 import { openCart } from '../api/cart';
 import { api, bodyOf, keyed } from '../api/client';

@@ -1,7 +1,7 @@
 /** The cart, grouped by seller. What prevents the purchase is shown at its line, with a button that solves it. */
 import './cart.css';
 
-import { Link, useNavigate } from 'react-router-dom';
+import { Link, useNavigate } from 'react-router';
 
 import { api, bodyOf, keyed, Problem } from '../api/client';
 import { queryClient, reload, showCart, useCart, useMe } from '../api/queries';

@@ -1,6 +1,6 @@
 /** What delivery costs for one seller's lines of a cart, and what a further item would save. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import type { Cart } from '../api/types';

@@ -6,7 +6,7 @@ import './checkout.css';
 
 import { useIsMutating, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import { Link, useNavigate, useParams, useSearchParams } from 'react-router-dom';
+import { Link, useNavigate, useParams, useSearchParams } from 'react-router';
 
 import { api, bodyOf, keyed, Problem, serverNow } from '../api/client';
 import { useMe } from '../api/queries';

@@ -3,7 +3,7 @@ import './order.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { Link, useParams } from 'react-router-dom';
+import { Link, useParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { orderQuery, reload, useMe } from '../api/queries';

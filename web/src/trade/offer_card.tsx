@@ -3,7 +3,7 @@ import './offers.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf, Problem } from '../api/client';
 import { reload, useMe } from '../api/queries';

@@ -1,7 +1,7 @@
 /** The buyer's steps for an agreed price: paying it alone or with others, with a coupon, or giving it up. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { useNavigate } from 'react-router-dom';
+import { useNavigate } from 'react-router';
 
 import { api, bodyOf, keyed, Problem } from '../api/client';
 import { reload } from '../api/queries';

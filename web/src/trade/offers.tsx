@@ -1,5 +1,5 @@
 /** The offers that one has made and received. */
-import { useSearchParams } from 'react-router-dom';
+import { useSearchParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import type { Offer, OfferPage } from '../api/types';

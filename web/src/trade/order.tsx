@@ -1,6 +1,6 @@
 /** One order, for its buyer and its seller. */
 import { useQuery } from '@tanstack/react-query';
-import { Link, useNavigate, useParams } from 'react-router-dom';
+import { Link, useNavigate, useParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { orderQuery, useMe } from '../api/queries';

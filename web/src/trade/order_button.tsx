@@ -2,7 +2,7 @@
 import './order_button.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { personQuery } from '../api/queries';
 import { useStorefront } from '../market/storefront';

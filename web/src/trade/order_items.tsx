@@ -3,7 +3,7 @@ import './order.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link, useLocation } from 'react-router-dom';
+import { Link, useLocation } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import type { Dispute, Order } from '../api/types';

@@ -2,7 +2,7 @@
 import './order.css';
 
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, keyed } from '../api/client';
 import { reload } from '../api/queries';

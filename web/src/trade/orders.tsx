@@ -2,7 +2,7 @@
 import './order.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link, Navigate, useNavigate, useSearchParams } from 'react-router-dom';
+import { Link, Navigate, useNavigate, useSearchParams } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import type { Order, OrderPage } from '../api/types';

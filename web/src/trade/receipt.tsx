@@ -2,7 +2,7 @@
 import './receipt.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link, Navigate, useParams } from 'react-router-dom';
+import { Link, Navigate, useParams } from 'react-router';
 
 import { orderQuery, useMe } from '../api/queries';
 import { Brand } from '../market/brand';

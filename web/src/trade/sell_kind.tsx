@@ -1,7 +1,7 @@
 /** The page on which a seller says whether they are private or a business. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { useNavigate, useSearchParams } from 'react-router-dom';
+import { useNavigate, useSearchParams } from 'react-router';
 
 import { api, bodyOf, Problem } from '../api/client';
 import { personQuery, reload, useMe } from '../api/queries';

@@ -3,7 +3,7 @@ import './bundle_link.css';
 import './seller_kind.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { useLocation } from 'react-router-dom';
+import { useLocation } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { personQuery } from '../api/queries';

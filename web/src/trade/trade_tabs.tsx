@@ -1,7 +1,7 @@
 import './order.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { useStorefront } from '../market/storefront';
 import { useTexts } from '../texts/language';

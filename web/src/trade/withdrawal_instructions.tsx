@@ -2,7 +2,7 @@
 import '../ui/legal.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { useParams } from 'react-router-dom';
+import { useParams } from 'react-router';
 
 import { personQuery } from '../api/queries';
 import { useStorefront } from '../market/storefront';

@@ -1,7 +1,7 @@
 /** Parts that the pages for API keys, people, approvals and the audit log share. */
 import './access.css';
 
-import { Link, useSearchParams } from 'react-router-dom';
+import { Link, useSearchParams } from 'react-router';
 
 import { formatDate } from '../texts/format';
 import type { Choice } from './forms/select';

@@ -1,6 +1,6 @@
 /** Continues what a visitor began, once they have signed in or up. */
 import { useEffect, useRef } from 'react';
-import { useLocation } from 'react-router-dom';
+import { useLocation } from 'react-router';
 
 import { signInPrompt } from '../api/prompts';
 import { useMe } from '../api/queries';

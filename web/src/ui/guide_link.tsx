@@ -2,7 +2,7 @@
 import './guide_link.css';
 
 import type { ReactNode } from 'react';
-import { useLocation } from 'react-router-dom';
+import { useLocation } from 'react-router';
 
 import { useTexts } from '../texts/language';
 import { findGuide } from './guides';

@@ -1,5 +1,5 @@
 /** A listing in lists: picture, price sticker, title, condition and seller. */
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import type { Hit, Listing } from '../api/types';
 import { progressText } from '../auctions/progress';

@@ -1,6 +1,6 @@
 /** Reporting, blocking, and the note on one's own hidden content. */
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { reload, useMe } from '../api/queries';

@@ -1,4 +1,4 @@
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { useTexts } from '../texts/language';
 import { Message, Page } from './page';

@@ -1,6 +1,6 @@
 /** Short notices at the edge of the page, read by screen readers, such as "In your cart". */
 import { useSyncExternalStore } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { useIsMarketBusy } from '../api/busy';
 import { useTexts } from '../texts/language';

@@ -1,6 +1,6 @@
 /** The parts that all pages share: title, focus after navigation, and the states loading, failed and empty. */
 import { createContext, type ReactNode, useContext, useEffect, useRef } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { Problem } from '../api/client';
 import { useStorefront } from '../market/storefront';

@@ -3,7 +3,7 @@ import './reviews.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useId, useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf, keyed } from '../api/client';
 import { useLive } from '../api/live';

@@ -1,6 +1,6 @@
 /** Conversations in a list: with whom, about what, the last message, and what is unread. */
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { NavLink } from 'react-router-dom';
+import { NavLink } from 'react-router';
 
 import { listingQuery, orderQuery, roomsQuery, useMe } from '../api/queries';
 import type { Room } from '../api/types';

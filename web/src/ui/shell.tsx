@@ -1,7 +1,7 @@
 /** The frame of all pages: top bar, navigation, notices. */
 import { useIsFetching } from '@tanstack/react-query';
 import { type ReactNode, Suspense, useEffect, useState, useSyncExternalStore } from 'react';
-import { Link, type Location, NavLink, ScrollRestoration, useLocation, useNavigation } from 'react-router-dom';
+import { Link, type Location, NavLink, ScrollRestoration, useLocation, useNavigation } from 'react-router';
 
 import { factorPrompt, proofPrompt, signInPrompt, workPrompt } from '../api/prompts';
 import { useCart, useLiveAccount, useMe, useUnread } from '../api/queries';

@@ -1,6 +1,6 @@
 /** The frame of the pages for staff. */
 import type { ComponentProps } from 'react';
-import { Navigate, Outlet } from 'react-router-dom';
+import { Navigate, Outlet } from 'react-router';
 
 import { useToolTexts } from '../texts/tool_texts';
 import { Message, Page } from './page';

@@ -2,7 +2,7 @@
 import './staff.css';
 
 import { type ReactNode, useState } from 'react';
-import { Link, useLocation } from 'react-router-dom';
+import { Link, useLocation } from 'react-router';
 
 import { useStorefront } from '../market/storefront';
 import { useHasTrade } from '../office/has_trade';

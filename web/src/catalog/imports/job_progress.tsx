@@ -3,7 +3,7 @@ import './job_progress.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../../api/client';
 import { listingQuery, queryClient } from '../../api/queries';

@@ -2,7 +2,7 @@
 import './checklist.css';
 
 import type { ReactNode } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { formatDate } from '../../texts/format';
 import { textOf } from '../../texts/language';

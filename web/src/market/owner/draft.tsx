@@ -1,6 +1,6 @@
 /** The one draft of the settings that all of the owner's pages edit, and the server's objections to it. */
 import { createContext, type ReactNode, useContext, useMemo, useState } from 'react';
-import { useSearchParams } from 'react-router-dom';
+import { useSearchParams } from 'react-router';
 
 import { type FieldProblem, Problem } from '../../api/client';
 import { currentLanguage } from '../../texts/language';

@@ -2,7 +2,7 @@
 import './entry_link.css';
 
 import { Fragment, type ReactNode } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { useOwnerTexts } from '../../texts/owner_texts';
 import { Badge } from './badge';

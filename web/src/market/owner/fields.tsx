@@ -1,6 +1,6 @@
 /** Fields for one value of the settings. Each shows the server's objection to the value at its JSON pointer. */
 import { type ComponentProps, type ReactNode, useEffect, useId } from 'react';
-import { useLocation } from 'react-router-dom';
+import { useLocation } from 'react-router';
 
 import { isWithin } from './document';
 import { useProblem, useWantedPointer } from './draft';

@@ -4,7 +4,7 @@ import './frame.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { Outlet, useBlocker } from 'react-router-dom';
+import { Outlet, useBlocker } from 'react-router';
 
 import { useOwnerTexts } from '../../texts/owner_texts';
 import { Load, Message, Page } from '../../ui/page';

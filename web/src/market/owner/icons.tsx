@@ -1,4 +1,4 @@
-/** Icons that only the owner's pages show. Those of `ui/icons.tsx` are part of every visitor's first page. */
+/** Icons that only the owner's pages show. Those of `ui/icon_paths.ts` are part of every visitor's first page. */
 const paths = {
   frontPage: 'M4 4.5h16v6H4zM4 14h6.5v5.5H4zM13.5 14H20v5.5h-6.5z',
   pages: 'M6 3.5h8l4 4v13H6zM9.5 12h5M9.5 16h5',

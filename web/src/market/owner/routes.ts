@@ -1,6 +1,6 @@
 /** The routes of the owner's pages. They are not loaded in the background. */
 import type { ComponentType } from 'react';
-import type { RouteObject } from 'react-router-dom';
+import type { RouteObject } from 'react-router';
 
 function page(load: () => Promise<{ default: ComponentType }>) {
   const loadTexts = async () => (await import('../../texts/owner_texts')).loadOwnerTexts();

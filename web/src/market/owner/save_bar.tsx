@@ -1,7 +1,7 @@
 /** The bar that saves or discards the draft. It appears with the first change. */
 import { useIsMutating } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { useOwnerTexts } from '../../texts/owner_texts';
 import { useAction } from '../../ui/action';

@@ -1,5 +1,5 @@
 /** The rows of the list "To do", counted by their kinds. */
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { useToolTexts } from '../../texts/tool_texts';
 import { Icon } from '../../ui/icons';

@@ -2,7 +2,7 @@
 import './page.css';
 
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Link, useSearchParams } from 'react-router-dom';
+import { Link, useSearchParams } from 'react-router';
 
 import { api, bodyOf } from '../../api/client';
 import { categoryName } from '../../catalog/category';

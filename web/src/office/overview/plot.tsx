@@ -1,6 +1,6 @@
 /** One figure as bars, in front of those of the period before. Keyboards and screen readers use the table beside it. */
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { colon } from '../../texts/format';
 import { useToolTexts } from '../../texts/tool_texts';

@@ -1,7 +1,7 @@
 /** The list "To do". With an id in its address, as in a mail, it leads on to the page of that row. */
 import './page.css';
 
-import { Link, Navigate, useParams, useSearchParams } from 'react-router-dom';
+import { Link, Navigate, useParams, useSearchParams } from 'react-router';
 
 import { formatDeadline, formatMoney } from '../../texts/format';
 import { useToolTexts } from '../../texts/tool_texts';

@@ -1,6 +1,6 @@
 /** The work that waits for the viewer. The keys start with `desk`, so a decision loads them again. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { useLocation } from 'react-router-dom';
+import { useLocation } from 'react-router';
 
 import { api, bodyOf } from '../../api/client';
 import type { paths } from '../../api/schema';

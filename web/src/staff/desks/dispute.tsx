@@ -2,7 +2,7 @@
 import './desks.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { useParams } from 'react-router-dom';
+import { useParams } from 'react-router';
 
 import type { Dispute, Order } from '../../api/types';
 import { formatMoney } from '../../texts/format';

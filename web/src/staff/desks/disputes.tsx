@@ -1,7 +1,7 @@
 /** The disputes that wait for a decision, the most urgent first. */
 import './desks.css';
 
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../../api/client';
 import { formatMoney } from '../../texts/format';

@@ -3,7 +3,7 @@ import '../../ui/next_step.css';
 import './desks.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link, useParams } from 'react-router-dom';
+import { Link, useParams } from 'react-router';
 
 import type { Order } from '../../api/types';
 import { Outlook } from '../../money/outlook';

@@ -1,6 +1,6 @@
 /** One payment for support: its people and orders, and each of its problems with the buttons that end it. */
 import { useQuery } from '@tanstack/react-query';
-import { useParams } from 'react-router-dom';
+import { useParams } from 'react-router';
 
 import { api, bodyOf } from '../../api/client';
 import { queryClient } from '../../api/queries';

@@ -1,6 +1,6 @@
 /** One payout for support, who resolve a failed one here. */
 import { useQuery } from '@tanstack/react-query';
-import { useParams } from 'react-router-dom';
+import { useParams } from 'react-router';
 
 import { api, bodyOf } from '../../api/client';
 import { formatMoney } from '../../texts/format';

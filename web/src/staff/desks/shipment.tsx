@@ -1,6 +1,6 @@
 /** One label or parcel for support, with its trouble. */
 import { useQuery } from '@tanstack/react-query';
-import { useParams } from 'react-router-dom';
+import { useParams } from 'react-router';
 
 import { api, bodyOf } from '../../api/client';
 import { queryClient } from '../../api/queries';

@@ -1,6 +1,6 @@
 /** Shows an id to staff by its name, as a link to its page. */
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { listingQuery, personQuery } from '../../api/queries';
 import { formatMoney } from '../../texts/format';

@@ -1,6 +1,6 @@
 /** One support ticket by its address. */
 import { useQuery } from '@tanstack/react-query';
-import { useParams } from 'react-router-dom';
+import { useParams } from 'react-router';
 
 import { api, bodyOf } from '../../api/client';
 import { useToolTexts } from '../../texts/tool_texts';

@@ -2,7 +2,7 @@
 import './backups.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../../../api/client';
 import { formatDate } from '../../../texts/format';

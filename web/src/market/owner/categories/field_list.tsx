@@ -1,6 +1,6 @@
 /** The fields of a category, after those that it inherits. */
 import { useState } from 'react';
-import { useNavigate } from 'react-router-dom';
+import { useNavigate } from 'react-router';
 
 import { useOwnerTexts } from '../../../texts/owner_texts';
 import { Button } from '../../../ui/button';

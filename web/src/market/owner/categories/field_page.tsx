@@ -1,6 +1,6 @@
 /** One field of a category, beside the input that sellers get for it. */
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { CategoryFields } from '../../../catalog/listing_form_fields';
 import { useOwnerTexts } from '../../../texts/owner_texts';

@@ -1,7 +1,7 @@
 /** The categories and their fields. The address selects the top of the tree, one category or one field. */
 import './page.css';
 
-import { useSearchParams } from 'react-router-dom';
+import { useSearchParams } from 'react-router';
 
 import { useOwnerTexts } from '../../../texts/owner_texts';
 import { useDraft, useWantedPointer } from '../draft';

@@ -1,6 +1,6 @@
 /** Moves or merges a saved category. Unlike other changes, these apply at once, because they move listings. */
 import { useRef, useState } from 'react';
-import { useNavigate } from 'react-router-dom';
+import { useNavigate } from 'react-router';
 
 import { Problem } from '../../../api/client';
 import { queryClient } from '../../../api/queries';

@@ -1,5 +1,5 @@
 /** The sections of the front page. */
-import { useSearchParams } from 'react-router-dom';
+import { useSearchParams } from 'react-router';
 
 import { useOwnerTexts } from '../../../texts/owner_texts';
 import { FrontPage, hasOwnHeadline } from '../../front_page';

@@ -3,7 +3,7 @@ import '../setup/setup.css';
 import './page.css';
 
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { Problem } from '../../../api/client';
 import { formatDate } from '../../../texts/format';

@@ -1,7 +1,7 @@
 /** The market's languages. The address selects their list or the texts of one. */
 import './page.css';
 
-import { useLocation, useSearchParams } from 'react-router-dom';
+import { useLocation, useSearchParams } from 'react-router';
 
 import { builtInLanguages } from '../../../texts/built_in';
 import { baseOf } from '../../../texts/locale';

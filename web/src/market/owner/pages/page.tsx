@@ -1,7 +1,7 @@
 /** The market's own pages, such as "About us", and the links of the footer. */
 import './pages.css';
 
-import { Link, useSearchParams } from 'react-router-dom';
+import { Link, useSearchParams } from 'react-router';
 
 import { useOwnerTexts } from '../../../texts/owner_texts';
 import { LegalText } from '../../../ui/legal_text';

@@ -1,6 +1,6 @@
 /** The switch and the parts of the safeguards against cheating. */
 import type { ReactNode } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { digitsOf, formatMoney } from '../../../texts/format';
 import { useOwnerTexts } from '../../../texts/owner_texts';

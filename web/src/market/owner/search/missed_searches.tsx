@@ -1,7 +1,7 @@
 /** The most frequent searches that found nothing. Each can become a synonym in the draft. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
+import { Link } from 'react-router';
 
 import { api, bodyOf } from '../../../api/client';
 import { useOwnerTexts } from '../../../texts/owner_texts';

@@ -3,7 +3,7 @@ import './page.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import { Link, useLocation } from 'react-router-dom';
+import { Link, useLocation } from 'react-router';
 
 import { api, bodyOf } from '../../../api/client';
 import { useHasTrade } from '../../../office/has_trade';

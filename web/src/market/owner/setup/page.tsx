@@ -4,7 +4,7 @@ import './setup.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import { Link, useLocation, useNavigate } from 'react-router-dom';
+import { Link, useLocation, useNavigate } from 'react-router';
 
 import { AddFactor, firstSettingsQuery, hasFactor } from '../../../accounts/second_factor';
 import { SignUpForm } from '../../../accounts/sign_up';

@@ -1,7 +1,7 @@
 /** The steps after the account. Nothing is saved before the last one. */
 import { useIsMutating } from '@tanstack/react-query';
 import { type FormEvent, useMemo, useState } from 'react';
-import { useNavigate, useSearchParams } from 'react-router-dom';
+import { useNavigate, useSearchParams } from 'react-router';
 
 import { Problem } from '../../../api/client';
 import { queryClient } from '../../../api/queries';
