@@ -1,6 +1,4 @@
 /** The inputs of the filter panel for prices and for the fields of a category. */
-import { useEffect, useState } from 'react';
-
 import { type CategoryField, translate } from '../market/storefront';
 import { useTexts } from '../texts/language';
 import { ChipChoices } from '../ui/forms/chip_choices';
@@ -8,6 +6,7 @@ import { Field } from '../ui/forms/form';
 import { type Counts, FacetCount } from './browse_categories';
 import { rangeCondition, rangeOf, typedBrandName, valuesOf } from './field_filters';
 import { formatNumber, numberForField, parseNumber } from './fields';
+import { useTypedText } from './typed_text';
 
 /** With more different numbers than this, a field offers only its two limits. */
 const numberChipsMax = 12;
@@ -22,8 +21,7 @@ interface LimitProps {
 
 /** One end of a range. It takes effect on Enter and when the focus leaves it. */
 export function Limit({ label, value, onCommit, check }: LimitProps) {
-  const [typed, setTyped] = useState(value);
-  useEffect(() => setTyped(value), [value]);
+  const [typed, setTyped] = useTypedText(value);
   const commit = () => typed !== value && !check?.(typed) && onCommit(typed);
   return (
     <Field

@@ -1,7 +1,7 @@
 /** The filter with which a person searches near a town instead of their own position. */
 import './browse_place.css';
 
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 
 import { placesQuery } from '../api/places';
 import { queryClient } from '../api/queries';
@@ -12,6 +12,7 @@ import { PlaceField, placeName, useHasPlaces } from '../ui/forms/place_field';
 import { ProblemNote } from '../ui/problem';
 import type { AddressChanges } from './browse_address';
 import { nearOf, withoutNear } from './filters';
+import { useTypedText } from './typed_text';
 
 interface PlaceFilterProps {
   /** The name of the chosen place. */
@@ -22,9 +23,8 @@ interface PlaceFilterProps {
 /** Shows nothing in a market without places. Enter takes the best suggestion. */
 export default function PlaceFilter({ value, onChange }: PlaceFilterProps) {
   const t = useTexts();
-  const [typed, setTyped] = useState(value);
+  const [typed, setTyped] = useTypedText(value);
   const [isUnknown, setUnknown] = useState(false);
-  useEffect(() => setTyped(value), [value]);
   const takeBest = useAction(async () => {
     const [best] = await queryClient.fetchQuery(placesQuery(typed.trim()));
     if (best) choose(best);

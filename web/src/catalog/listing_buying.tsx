@@ -135,6 +135,7 @@ export function Buying({ listing, quantity, setQuantity }: BuyingProps) {
   const needsCheckout = isBuying && !isLoading && !isPending && !pay.repeat && (!choices || isYours);
   useEffect(() => {
     if (!needsCheckout) return;
+    // eslint-disable-next-line react-hooks/set-state-in-effect -- one press must start only one checkout
     setBuying(false);
     checkOut.run();
   }, [needsCheckout, checkOut]);

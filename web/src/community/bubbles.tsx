@@ -39,6 +39,7 @@ export function Bubble({ message, isOwn, isAmongLast, warnsSender, onChanged }: 
   const [isEditing, setEditing] = useState(false);
   const isErased = !message.client_msg_id && !message.case_id; // with the sender's account
   const isShown = !message.deleted && !isErased && !message.case_id;
+  // eslint-disable-next-line react-hooks/purity -- each render compares with the current time
   const isRecent = isAmongLast && Date.now() - Date.parse(message.created_at) < changePeriodMs;
   const path = '/v1/rooms/{id}/messages/{message_id}';
   const params = { path: { id: message.room_id, message_id: message.id } };

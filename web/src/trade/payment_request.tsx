@@ -53,6 +53,7 @@ export function usePaymentRequest<Input>(subject: string, pay: (input: Input) =>
   useEffect(() => {
     const interrupted = readInterrupted<Input>(name);
     if (!interrupted) return;
+    // eslint-disable-next-line react-hooks/set-state-in-effect -- the request comes from the session's storage
     setUnknown({ ...interrupted, name });
     run(interrupted);
   }, [name, run]);

@@ -22,6 +22,7 @@ export function DisputeBadges({ dispute }: { dispute: Dispute }) {
   const { status, deadline_at, resolution, awaits_answer_from: asked } = dispute;
   if (status !== 'under_review' || !deadline_at) return <Badge>{texts.disputes.statuses[status]}</Badge>;
   const when = fromNow(deadline_at);
+  // eslint-disable-next-line react-hooks/purity -- each render compares with the current time
   const isOverdue = Date.parse(deadline_at) < Date.now();
   return (
     <>
