@@ -6,6 +6,7 @@ usage: embed_files.py OUTPUT FOLDER...
 import gzip
 import hashlib
 import pathlib
+import re
 import subprocess
 import sys
 
@@ -15,7 +16,7 @@ TEXT = {".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".tx
 BINARY = {".woff2": "font/woff2", ".png": "image/png", ".webp": "image/webp", ".ico": "image/x-icon",
           ".wasm": "application/wasm"}
 COMPRESSED = {*TEXT, ".wasm"}
-# Brotli compresses slowly, so only the style sheet gets it: the first paint waits for that file.
+# Brotli compresses slowly, so only the style sheets and the scripts of the first page get it.
 BROTLI = ["node", "-e", "process.stdin.pipe(zlib.createBrotliCompress()).pipe(process.stdout)"]
 
 START = """\
@@ -49,11 +50,19 @@ extern "C" const char {name}[];
 """
 
 
+def scripts_of_first_page(files: dict[str, pathlib.Path]) -> set[str]:
+    """Returns the bundle of web/src/main.tsx and the scripts that it imports at its start."""
+    bundles = {name for name in files if name.startswith("/assets/main-")}
+    return bundles | {f"/assets/{imported}" for name in bundles
+                      for imported in re.findall(r'from"\./([^"]+)"', files[name].read_text())}
+
+
 def main(output, folders):
     declarations, rows = "", ""
     files = {"/" + str(path.relative_to(folder)): path
              for folder in folders for path in folder.rglob("*")
              if path.is_file() and path.suffix not in (".gz", ".br")}
+    first_scripts = scripts_of_first_page(files)
     for number, (name, path) in enumerate(sorted(files.items())):
         suffix = path.suffix
         if suffix not in TEXT and suffix not in BINARY:
@@ -63,8 +72,8 @@ def main(output, folders):
         symbol = f"web_file_{number}"
         declarations += BYTES.format(name=symbol, path=path)
         gzipped = gzip.compress(content, 9, mtime=0) if suffix in COMPRESSED else content
-        is_shop_style = suffix == ".css" and name.startswith("/assets/")
-        brotli = subprocess.check_output(BROTLI, input=content) if is_shop_style else content
+        is_urgent = name in first_scripts or (suffix == ".css" and name.startswith("/assets/"))
+        brotli = subprocess.check_output(BROTLI, input=content) if is_urgent else content
         compressed = ""
         for coding, short in ("gz", gzipped), ("br", brotli):
             if len(short) < len(content):

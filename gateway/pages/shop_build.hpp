@@ -19,7 +19,7 @@ bool is_shop_route(std::string_view path);
 /// Returns the built-in ICU messages by key, or null for a language that is not built in.
 const std::map<std::string, std::string>* find_shop_texts(const std::string& language);
 
-/// Returns an icon of web/src/ui/icons.tsx.
+/// Returns an icon of web/src/ui/icon_paths.ts.
 const html& shop_icon(const std::string& name);
 
 /// Returns the address of a category's drawing: its own, else one with the same last word, else

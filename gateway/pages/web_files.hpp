@@ -11,7 +11,7 @@ struct web_file {
   std::string_view tag;  ///< ETag with its quotes; it changes with the content
   std::string_view content;
   std::string_view gzipped;  ///< the content compressed with gzip; empty if that is no smaller
-  std::string_view brotli;   ///< the same with Brotli; only a style sheet has it
+  std::string_view brotli;   ///< the same with Brotli; only the first page's styles and scripts
 };
 
 /// Returns the file at this path of the web site, or null.
