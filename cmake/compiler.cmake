@@ -81,7 +81,9 @@ target_compile_definitions(resalehub_flags INTERFACE
   BOOST_BEAST_SEPARATE_COMPILATION SPDLOG_COMPILED_LIB SPDLOG_FMT_EXTERNAL)
 target_link_libraries(resalehub_flags INTERFACE Threads::Threads)
 if(MOLD)
-  target_link_options(resalehub_flags INTERFACE -fuse-ld=mold)
+  # Debian 13's mold cannot read the script with which g++ links the unneeded libatomic.
+  target_link_options(resalehub_flags INTERFACE -fuse-ld=mold
+    $<$<CXX_COMPILER_ID:GNU>:-fno-link-libatomic>)
 endif()
 if(RESALEHUB_SANITIZE STREQUAL "address")
   target_compile_options(resalehub_flags INTERFACE
