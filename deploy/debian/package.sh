@@ -36,11 +36,12 @@ for library in "${runtime[@]}"; do
   install -D -m 644 --strip "$(g++ -print-file-name="${library##*/}")" "$library"
 done
 # shellcheck disable=SC2016 # the loader expands it
-patchelf --set-rpath '$ORIGIN/../lib/resalehub' $root/usr/bin/resalehub
+{ patchelf --set-rpath '$ORIGIN/../lib/resalehub' $root/usr/bin/resalehub
+  patchelf --set-rpath '$ORIGIN' "${runtime[@]}"; }
 clock=$root/usr/lib/resalehub/demo_clock.so
 cc -shared -fPIC -O2 -o demo_clock.so "$checkout/demo/clock.c"
 install -D -m 644 --strip demo_clock.so $clock
-patchelf --remove-rpath $clock "${runtime[@]}"
+patchelf --remove-rpath $clock
 install -D -m 644 -t $root/etc/resalehub debian/node.toml
 install -D -m 644 -t $root/lib/systemd/system debian/resalehub.service
 install -D -t $root/DEBIAN debian/postinst debian/prerm
