@@ -238,7 +238,8 @@ TEST_CASE("the requests of a purchase stay within their budget of work") {
   CHECK(market.total_of(&runtime_metrics::proofs, buy) <= budget.proofs);
   CHECK(market.total_of(&runtime_metrics::messages_sent, buy) <= budget.messages);
   // With slow Raft messages, the time of a request tells how often it has waited for a majority.
-  market.inject(delay(message<raft_message_batch>({.times = INT_MAX}), round_trip / 2));
+  market.inject(delay(message<raft_message_batch>({.times = std::numeric_limits<int>::max()}),
+                      round_trip / 2));
   waits = 0;
   buy();
   // A request can also wait behind an entry that is not its own, so the better of two counts.
