@@ -27,7 +27,7 @@ pub(super) fn to_srgb(mut pixels: Pixels, profile: Option<Vec<u8>>) -> RgbaImage
 fn to_amounts_of_ink(pixels: &mut Pixels) {
     match pixels.channels {
         Channels::Cmyk => pixels.bytes.iter_mut().for_each(|value| *value = 255 - *value),
-        Channels::Ycck => pixels.bytes.chunks_exact_mut(4).for_each(|pixel| {
+        Channels::Ycck => pixels.bytes.as_chunks_mut::<4>().0.iter_mut().for_each(|pixel| {
             // The formulas are those of JFIF (ITU-T T.871).
             let [y, cb, cr] = [pixel[0], pixel[1], pixel[2]].map(f32::from);
             let (cb, cr) = (cb - 128.0, cr - 128.0);
@@ -44,7 +44,8 @@ fn to_amounts_of_ink(pixels: &mut Pixels) {
 fn hide_other_tags(profile: &mut [u8]) -> Option<()> {
     let (count, table) = profile.get_mut(128..)?.split_first_chunk_mut::<4>()?;
     let mut wanted = COLOUR_TAGS.to_vec();
-    for entry in table.chunks_exact_mut(12).take(u32::from_be_bytes(*count) as usize) {
+    let (entries, _) = table.as_chunks_mut::<12>();
+    for entry in entries.iter_mut().take(u32::from_be_bytes(*count) as usize) {
         match wanted.iter().position(|name| entry.starts_with(name)) {
             Some(found) => _ = wanted.swap_remove(found),
             None => entry[..4].fill(0),

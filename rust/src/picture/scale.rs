@@ -37,7 +37,7 @@ fn means<const CHANNELS: usize, const HAS_ALPHA: bool>(pixels: &Pixels, factor: 
             let columns = left * CHANNELS..width.min(left + factor) * CHANNELS;
             let (mut sums, mut weights, mut count) = ([0; CHANNELS], 0, 0);
             for row in band.chunks_exact(row_size) {
-                for pixel in row[columns.clone()].chunks_exact(CHANNELS) {
+                for pixel in row[columns.clone()].as_chunks::<CHANNELS>().0 {
                     let weight = if HAS_ALPHA { u32::from(pixel[CHANNELS - 1]) } else { 1 };
                     for (sum, &value) in sums.iter_mut().zip(pixel) {
                         *sum += u32::from(value) * weight;
