@@ -75,6 +75,9 @@ target_compile_options(resalehub_flags INTERFACE
 # argument is a temporary.
 target_compile_options(resalehub_flags INTERFACE
   $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized -Wno-dangling-reference>)
+# A GCC that was built for an old C library, such as conda-forge's, times the waits of condition
+# variables by the wall clock. Setting that clock back would then stop the log and the disk's queue.
+target_compile_definitions(resalehub_flags INTERFACE _GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1)
 # BOOST_DISABLE_ASSERTS: clients can trigger assertions of Beast.
 target_compile_definitions(resalehub_flags INTERFACE
   BOOST_DISABLE_ASSERTS BOOST_ASIO_NO_DEPRECATED BOOST_ASIO_SEPARATE_COMPILATION
