@@ -229,7 +229,8 @@ install_test_tools() {
     fail "The other tools come from conda-forge: install micromamba, and run ./test tools again."
   # Compiles while the other tools are downloaded.
   { install_go_program github.com/yannh/kubeconform/cmd/kubeconform@v0.8.0
-    install_go_program github.com/stripe/stripe-mock@v0.208.0; } &
+    # Later versions of stripe-mock check a newer API than that of gateway/providers/stripe/api.hpp.
+    install_go_program github.com/stripe/stripe-mock@v0.203.0; } &
   local compiling=$!
   [ -x build/tools/bin/weed ] ||
     micromamba create --quiet --yes --prefix "$PWD/build/tools" --channel conda-forge \
