@@ -40,7 +40,7 @@ export default function PasswordReset() {
           onBack={() => setSent(undefined)}
           onSubmit={async (entry, { new_password = '' }) => {
             await bodyOf(api.POST('/v1/auth/password/reset', { body: { ...entry, new_password } }));
-            if (firstSignIn && (await signInAtOnce(new_password))) return navigate(next, { replace: true });
+            if (firstSignIn && (await signInAtOnce(new_password))) return void navigate(next, { replace: true });
             notify(t.resetDone);
             navigate(signInPage, { replace: true });
           }}

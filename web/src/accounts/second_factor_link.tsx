@@ -45,5 +45,5 @@ function Enrol({ token, account }: { token: string; account: string }) {
   });
   // Opened again, the link would replace the factor that it has just added.
   if (query.data) return <Navigate to="/account/security" replace />;
-  return <Load query={query}>{() => <AddFactor onDone={() => navigate('/staff', { replace: true })} />}</Load>;
+  return <Load query={query}>{() => <AddFactor onDone={() => void navigate('/staff', { replace: true })} />}</Load>;
 }

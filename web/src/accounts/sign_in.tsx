@@ -38,7 +38,7 @@ export default function SignIn() {
   const next = useNext();
   return (
     <Page title={t.signIn.title} width="narrow" above={<Welcome />}>
-      <SignInForm next={next} onDone={() => navigate(next, { replace: true })} />
+      <SignInForm next={next} onDone={() => void navigate(next, { replace: true })} />
       <p className="quiet">
         {t.signIn.isNew} <Link to={`/sign-up?next=${encodeURIComponent(next)}`}>{t.signUp.title}</Link>
       </p>

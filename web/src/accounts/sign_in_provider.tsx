@@ -115,12 +115,12 @@ export default function SignInProvider() {
       {outcome?.sent && (
         <CodeForm
           sent={outcome.sent}
-          onBack={() => navigate('/sign-in')}
-          onSubmit={(entry) => signInWithCode(entry).then(() => navigate(outcome.next, { replace: true }))}
+          onBack={() => void navigate('/sign-in')}
+          onSubmit={(entry) => signInWithCode(entry).then(() => void navigate(outcome.next, { replace: true }))}
         />
       )}
       {outcome?.newcomer && (
-        <NewcomerForm newcomer={outcome.newcomer} onDone={() => navigate(outcome.next, { replace: true })} />
+        <NewcomerForm newcomer={outcome.newcomer} onDone={() => void navigate(outcome.next, { replace: true })} />
       )}
       {!outcome && !error && <Loading count={1} />}
       <ProblemNote error={error} />

@@ -56,17 +56,17 @@ export default function SellNew() {
           } catch (error) {
             // The listing exists, and must not go on sale for its starting price.
             notify(`${t.auctions.notPlanned} ${problemText(t, error as Error)}`);
-            return navigate(`/sell/${id}`);
+            return void navigate(`/sell/${id}`);
           }
           const sent = as !== 'draft' && (await publish(id));
           queryClient.setQueryData(latestListingQuery.queryKey, created);
           void queryClient.invalidateQueries({ queryKey: ['my listings'] });
           void queryClient.invalidateQueries({ queryKey: ['listings'] });
-          if (sent === 'fee due') return navigate(`/sell/extras?listing=${id}`);
+          if (sent === 'fee due') return void navigate(`/sell/extras?listing=${id}`);
           if (sent && sent.status === 'published') {
             queryClient.setQueryData(['listing', id], sent);
             notify(t.sell.published);
-            return navigate(listingPath(sent));
+            return void navigate(listingPath(sent));
           }
           const note = sent && sent.status === 'pending_review' ? t.sell.held : t.sell.saved;
           notify(note, { to: `/listings/${id}`, text: t.sell.view });

@@ -38,7 +38,7 @@ export function NoticeForm({ target, item }: { target?: string; item: number }) 
         ]);
       },
     );
-    await navigate(`/notices/${notice.id}#${secret}`, { replace: true });
+    navigate(`/notices/${notice.id}#${secret}`, { replace: true });
   }
   return (
     <Form draft={`notice ${target} ${item}`} submit={moderation.sendReport} onSubmit={send}>

@@ -33,7 +33,7 @@ export default function StaffCase() {
       <Load query={query}>
         {(shown) =>
           mayDecide(shown) ? (
-            <ClaimedCase key={shown.id} shown={shown} onDone={() => navigate('/staff/cases')} />
+            <ClaimedCase key={shown.id} shown={shown} onDone={() => void navigate('/staff/cases')} />
           ) : (
             <div className="two-columns">
               <CaseFile shown={shown} />

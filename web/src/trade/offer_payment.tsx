@@ -35,7 +35,7 @@ export function OfferPayment({ offer, quote }: { offer: Offer; quote?: Quote }) 
       coupon_codes: coupon ? [coupon] : undefined,
     };
     // An earlier checkout may have other offers or coupons than this button promises.
-    if (offer.checkout_id && others.length === 0 && !coupon) return navigate(`/checkouts/${offer.checkout_id}`);
+    if (offer.checkout_id && others.length === 0 && !coupon) return void navigate(`/checkouts/${offer.checkout_id}`);
     const started = await bodyOf(api.POST('/v1/checkouts', { params: { header: keyed }, body })).catch(
       (error: unknown) => {
         throw coupon && error instanceof Problem && error.code === 'not_found'
