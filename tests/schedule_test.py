@@ -84,7 +84,7 @@ def measure(folder, priority, code):
 
 def test_the_time_of_an_orphan_counts(tmp_path):
     _, seconds = measure(tmp_path, "normal", """
-import os, select, time
+import ctypes, os, select, time
 pid_from, pid_to = os.pipe()
 go_from, go_to = os.pipe()
 if os.fork() == 0:
@@ -96,7 +96,8 @@ if os.fork() == 0:
             pass
     os._exit(0)
 os.wait()
-orphan = os.pidfd_open(int(os.read(pid_from, 20)))
+PIDFD_OPEN = 434  # conda-forge's Python lacks os.pidfd_open
+orphan = ctypes.CDLL(None).syscall(PIDFD_OPEN, int(os.read(pid_from, 20)), 0)
 os.write(go_to, b"!")
 select.select([orphan], [], [])
 """)
