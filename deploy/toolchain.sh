@@ -60,6 +60,7 @@ install_tool() {
     for program in "$1" "${@:4}"; do ln -sf "../$1/bin/$program" "$TOOLCHAIN/bin/"; done
   fi
   hash -r
+  trust_system_authorities
 }
 
 install_toolchain() {
@@ -77,3 +78,12 @@ install_toolchain() {
   fail_with_container_advice "The build needs newer tools:$faults
 Put them on the PATH. Or install micromamba, with which this command installs them in build/."
 }
+
+# Unlike Debian's, these builds of Node and Python do not trust the system's certificate authorities.
+SYSTEM_AUTHORITIES=/etc/ssl/certs/ca-certificates.crt
+trust_system_authorities() {
+  [ -d "$TOOLCHAIN" ] || return 0
+  export NODE_EXTRA_CA_CERTS=${NODE_EXTRA_CA_CERTS:-$SYSTEM_AUTHORITIES}
+  export PIP_CERT=${PIP_CERT:-$SYSTEM_AUTHORITIES}
+}
+trust_system_authorities
