@@ -31,11 +31,20 @@ class Office:
 
     def do_daily_work(self):
         self.refund_lost_orders()
+        self.retry_refused_payouts()
         for payment in self.fleet.get_all("/admin/payments"):
             if "fraud_warning" in payment["attention"]:
                 path = f"/admin/payments/{payment['id']}/dismiss-warning"
                 self.fleet.call("POST", path, {}).expect(200, 204, 409)
                 self.records.successes["dismissed warning"] += 1
+
+    def retry_refused_payouts(self):
+        """If a bank returns a payout before the market has seen it paid, the payout counts as
+        failed and waits for staff. The seller has named a new bank by then."""
+        for payout in self.fleet.get_all("/admin/payouts/stuck"):
+            if payout["failure"] == "account_closed":
+                self.fleet.call("POST", f"/admin/payouts/{payout['id']}/retry").expect(200, 409)
+                self.records.successes["retried payout"] += 1
 
     def refund_lost_orders(self):
         """Refunds each listed charge as soon as its money has arrived."""
