@@ -102,6 +102,22 @@ def test_only_a_restore_may_lose_a_promised_refund(records, evidence):
     assert faults(records, evidence) == ["order has refunds of 0, not 200"]
 
 
+@pytest.mark.parametrize(("promised_at", "gate_opened_at", "finding", "other_part", "is_right"), [
+    (6000, 9000, "refund_booked", 87, True), (6000, 9000, "refund_booked", 88, False),
+    (6000, 5500, "refund_booked", 87, False), (6000, 9000, None, 87, False),
+    (2000, 9000, "refund_booked", 87, False)])
+def test_only_a_lost_and_listed_refund_from_before_the_gate_may_be_divided(
+        records, evidence, promised_at, gate_opened_at, finding, other_part, is_right):
+    records.refunds["order"] = Refund(200, promised_at)
+    records.gate_opened_at = gate_opened_at
+    records.restores[0].findings["kept"] = finding
+    evidence["orders"].append(order() | {"id": "other"})
+    for one, part in zip(evidence["orders"], (113, other_part), strict=True):
+        one["totals"]["refunded"] = euros(part)
+    evidence["charges"]["first"] |= {"charged": 5000, "refunded": 113 + other_part}
+    assert (list(judges.judge_buyers_money(records, evidence)) == []) == is_right
+
+
 @pytest.mark.parametrize(("finding", "available", "is_right"), [
     ("refund_booked", 4, True), ("refund_booked", 5, True), ("refund_booked", 3, False),
     ("refund_booked", 6, False), (None, 4, False), (None, 5, True)])

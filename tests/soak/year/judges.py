@@ -2,6 +2,7 @@
 each fault that it finds."""
 
 import collections
+import itertools
 
 ENDED = ("closed", "cancelled", "refunded")
 FEATURES = (
@@ -69,6 +70,27 @@ def judge_purchases(records, evidence):
             yield f"{buyer} sees other orders than the sellers"
 
 
+def possible_refunds(records, order):
+    """Returns the amounts that the buyer may have got back for this order."""
+    if order["status"] in ("cancelled", "refunded"):
+        return {cents(order, "total")}
+    refund = records.refunds.get(order["id"])
+    if not refund:
+        return {0}
+    is_certain = refund.promised_at and not records.may_be_lost(refund.promised_at)
+    return {refund.amount} if is_certain else {0, refund.amount}
+
+
+def payments_with_a_divided_refund(records, evidence):
+    """Before data format 9, Stripe does not learn the order of a refund. If a restore loses such
+    a refund, the market lists it, and divides it among the orders of its payment."""
+    return {order["payment_id"] for order in evidence["orders"] for restore in records.restores
+            if (refund := records.refunds.get(order["id"]))
+            and restore.has_lost(made_at := refund.promised_at or restore.at)
+            and (records.gate_opened_at is None or made_at < records.gate_opened_at)
+            and restore.findings.get(order["payment_id"]) == "refund_booked"}
+
+
 def judge_buyers_money(records, evidence):
     """Stripe has taken and returned what the orders show, and each refund was paid once."""
     goods, tokens = goods_by_payment(evidence), {one.token for one in records.purchases}
@@ -81,15 +103,15 @@ def judge_buyers_money(records, evidence):
         shown = sum(total - refunded for _, total, refunded in bought)
         if (taken := sum(map(kept, charges[payment]))) != shown:
             yield f"Stripe has kept {taken} of {payment}, but its orders show {shown}"
+    divided, groups = payments_with_a_divided_refund(records, evidence), {}
     for order in evidence["orders"]:
-        due = {0}
-        if order["status"] in ("cancelled", "refunded"):
-            due = {cents(order, "total")}
-        elif refund := records.refunds.get(order["id"]):
-            is_certain = refund.promised_at and not records.may_be_lost(refund.promised_at)
-            due = {refund.amount} if is_certain else {0, refund.amount}
-        if cents(order, "refunded") not in due:
-            yield f"{order['id']} has refunds of {cents(order, 'refunded')}, not {max(due)}"
+        name = order["payment_id"] if order["payment_id"] in divided else order["id"]
+        groups.setdefault(name, []).append(order)
+    for name, orders in groups.items():
+        due = set(map(sum, itertools.product(*(possible_refunds(records, one) for one in orders))))
+        if (refunded := sum(cents(one, "refunded") for one in orders)) not in due:
+            yield f"{name} has refunds of {refunded}, not {max(due)}"
+    for order in evidence["orders"]:
         if order["status"] not in ENDED:
             yield f"{order['id']} is still {order['status']}"
 

@@ -47,6 +47,7 @@ class Records:
     refunds: dict[str, Refund] = field(default_factory=dict)  # by order
     stocks: dict[str, Stock] = field(default_factory=dict)  # by listing
     restores: list[Restore] = field(default_factory=list)
+    gate_opened_at: float | None = None
     successes: Counter = field(default_factory=Counter)  # by feature
     refusals: Counter = field(default_factory=Counter)  # by feature and problem code
 

@@ -25,6 +25,7 @@ def upgrade(year):
 
 def open_the_format_gate(year):
     year.fleet.ctl("format", "--open")
+    year.records.gate_opened_at = year.clock.now()
 
 
 def hang_a_disk(year):
