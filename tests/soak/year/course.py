@@ -20,7 +20,7 @@ from .fleet import Fleet
 from .office import Office
 from .providers import Providers
 from .records import Records
-from .shop import SHIPPING, Shop
+from .shop import Shop
 from .troubles import make_plan
 
 DAY_S = 86_400
@@ -126,8 +126,8 @@ class Year(contextlib.ExitStack):
         if event.has_crowd:
             on_sale = []
             while len(on_sale) < 3:
-                listing = self.shop.sell(CROWD_STOCK, SHIPPING[1])
-                if listing and listing["status"] == "published":  # its seller is not on vacation
+                listing = self.shop.sell_to_a_crowd(CROWD_STOCK)
+                if listing and listing["status"] == "published":
                     on_sale.append(listing)
             steps += [(functools.partial(self.shop.buy_at_once, one, random.choice(on_sale)), None)
                       for one in self.shop.buyers * CROWD_PURCHASES]

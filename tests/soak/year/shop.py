@@ -28,6 +28,7 @@ class Shop:
         self.clock, self.records, self.random = clock, records, random.Random(seed)
         self.sellers, self.buyers = [], []
         self.guests = {}  # with the times of their sign-ups
+        self.vacation_ends = {}  # by seller
         self.bidders = []  # the buyers with a bid, and the times at which they look for a win
         self.numbers, self.people_numbers = itertools.count(1), itertools.count(1)
         self.ways = itertools.cycle([
@@ -85,10 +86,16 @@ class Shop:
         self.records.stocks[draft["id"]] = Stock(draft["quantity"], self.clock.now())
         return seller.attempt("listing", f"/v1/listings/{draft['id']}/publish")
 
-    def sell(self, quantity=None, shipping=None):
+    def sell(self):
         seller = self.random.choice(self.sellers)
-        return self.publish(seller, self.draft(seller, quantity or self.random.randint(1, 6),
-                                               shipping or self.random.choice(SHIPPING)))
+        return self.publish(seller, self.draft(seller, self.random.randint(1, 6),
+                                               self.random.choice(SHIPPING)))
+
+    def sell_to_a_crowd(self, quantity):
+        """Leaves out sellers on vacation, whose listings are paused."""
+        seller = self.random.choice([one for one in self.sellers
+                                     if self.vacation_ends.get(one.id, 0) < self.clock.now()])
+        return self.publish(seller, self.draft(seller, quantity, SHIPPING[1]))
 
     def do_a_chore(self):
         next(self.chores)(self.random.choice(self.sellers))
@@ -123,6 +130,7 @@ class Shop:
 
     def take_a_vacation(self, seller):
         until = datetime.datetime.fromtimestamp(self.clock.now() + VACATION_S, datetime.UTC)
+        self.vacation_ends[seller.id] = until.timestamp()
         seller.attempt("vacation", "/v1/me/seller/vacation", {"until": f"{until:%FT%TZ}"})
 
     def change_banks(self, seller):
