@@ -30,14 +30,16 @@ END
 root=debian/tmp
 documents=$root/usr/share/doc/resalehub
 install -D --strip "$program" $root/usr/bin/resalehub
-# Debian's C++ library is older than the compiler, so the package brings the compiler's.
+# Debian's C++ library is older than the compiler, so the package brings the one that the program loads.
 runtime=("$root"/usr/lib/resalehub/{libstdc++.so.6,libgcc_s.so.1})
 for library in "${runtime[@]}"; do
-  install -D -m 644 --strip "$(g++ -print-file-name="${library##*/}")" "$library"
+  loaded=$(ldd "$program" | awk -v name="${library##*/}" '$1 == name { print $3 }')
+  install -D -m 644 --strip "$loaded" "$library"
 done
 # shellcheck disable=SC2016 # the loader expands it
 { patchelf --set-rpath '$ORIGIN/../lib/resalehub' $root/usr/bin/resalehub
   patchelf --set-rpath '$ORIGIN' "${runtime[@]}"; }
+$root/usr/bin/resalehub --version >/dev/null || fail "The program does not start with these libraries."
 clock=$root/usr/lib/resalehub/demo_clock.so
 cc -shared -fPIC -O2 -o demo_clock.so "$checkout/demo/clock.c"
 install -D -m 644 --strip demo_clock.so $clock
