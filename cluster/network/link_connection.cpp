@@ -249,8 +249,12 @@ link_task<void> link_connection::send_batches(std::shared_ptr<link_connection> s
 void link_connection::close(link_fault reason) {
   if (close_reason_ == link_fault::none) close_reason_ = reason;
   if_open([this] { is_closed_ = true; });
-  asio::dispatch(socket_.get_executor(), [self = shared_from_this()] {
+  asio::dispatch(socket_.get_executor(), [self = shared_from_this(), reason] {
     error_code ignored;
+    // A silent peer may still receive. An orderly close would wait behind the bytes that it has not
+    // acknowledged, but a reset tells it at once.
+    if (reason == link_fault::heartbeat_timeout)
+      self->socket_.set_option(tcp::socket::linger(true, 0), ignored);
     self->socket_.close(ignored);
   });
 }

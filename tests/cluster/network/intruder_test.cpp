@@ -3,6 +3,7 @@
 
 #include <openssl/ssl.h>
 
+#include <cerrno>
 #include <csignal>
 #include <fstream>
 #include <memory>
@@ -71,6 +72,11 @@ class intruder {
     while ((count = SSL_read(session_.get(), bytes, sizeof bytes)) > 0) {
     }
     return SSL_get_error(session_.get(), count) != SSL_ERROR_WANT_READ;
+  }
+  /// Like `is_closed`, but returns false if the node has closed the connection in an orderly way.
+  bool is_reset() {
+    errno = 0;
+    return is_closed() && errno == ECONNRESET;
   }
 
  private:
@@ -270,6 +276,15 @@ TEST_CASE("a peer that stops in the middle of a frame is disconnected") {
   client.send_bytes("four");
   CHECK(client.is_closed());
   CHECK(cluster.counts(link_fault::heartbeat_timeout, 1));
+  cluster.expect_disconnections_of_3(1);
+}
+
+TEST_CASE("a silent peer gets a reset, which needs no acknowledgement of earlier bytes") {
+  attacked_cluster cluster;
+  intruder client(cluster.one.port, cluster.authority.files("n3"));
+  client.send(cluster.hello_of(3));
+  REQUIRE(client.read_hello());
+  CHECK(client.is_reset());
   cluster.expect_disconnections_of_3(1);
 }
 
