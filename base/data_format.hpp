@@ -6,11 +6,11 @@
 /// Everything that the previous version cannot read declares its format once, as `since_format`
 /// (docs/internals/extending.md):
 ///
-///   struct bid { static constexpr std::uint32_t since_format = 9; };   a command or query
-///   since_format<9, money> reserve_price;                              a field
-///   {.at = ..., .since_format = 9}                                     a route, an index, a figure
+///   struct bid { static constexpr std::uint32_t since_format = 10; };   a command or query
+///   since_format<10, money> reserve_price;                              a field
+///   {.at = ..., .since_format = 10}                                     a route, index or figure
 ///
-/// Code that acts differently while the gate is shut asks `has_format<9>(ctx.format)`.
+/// Code that acts differently while the gate is shut asks `has_format<10>(ctx.format)`.
 
 #include <cstdint>
 #include <optional>
@@ -21,7 +21,7 @@
 namespace resalehub {
 
 /// The newest format that this version reads, and the format of a new cluster.
-inline constexpr std::uint32_t data_format = 9;
+inline constexpr std::uint32_t data_format = 10;
 /// Data of an older format passes the gates when its node starts.
 inline constexpr std::uint32_t oldest_written_format = data_format - 1;
 /// The oldest format that this version reads. Records and messages that name no format have it.

@@ -64,7 +64,7 @@ EXAMPLES = {
     tidy.formats_are_compared_with_has_format: (
         [{"actors/trade/cart.cpp": "if (ctx.format >= 9) return;"},
          {"app/serve.cpp": "if (entities.cluster_format() < cart::read::since_format) return;"}],
-        [{"actors/trade/cart.cpp": "if (has_format<9>(ctx.format)) return;"}]),
+        [{"actors/trade/cart.cpp": "if (has_format<10>(ctx.format)) return;"}]),
     tidy.no_code_sleeps: (
         [{"cluster/node/node.cpp": "std::this_thread::sleep_for(1s);\n"},
          {"tests/base/id_test.cpp": "::usleep(10);\n"}],

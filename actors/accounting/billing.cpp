@@ -157,8 +157,8 @@ ledger::transaction unpack_posted(std::string_view bytes) {
 
 /// The audit log keeps the play money of a trial. The billing is created anew when the trial ends,
 /// so only the months after its first decision are free of that.
-bool can_read_copies(const state& s, const std::string& month, const context& ctx) {
-  return has_format<9>(ctx.format) && s.upgraded_at && *s.upgraded_at < accounting::start_of(month);
+bool can_read_copies(const state& s, const std::string& month) {
+  return s.upgraded_at && *s.upgraded_at < accounting::start_of(month);
 }
 
 index_rows_request next_request(const state& s, const context& ctx) {

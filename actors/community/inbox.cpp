@@ -290,7 +290,7 @@ result<done> handle(draft& d, const receive_events& c) {
   std::set<std::string> gathered;
   for (const auto& one : c.events) {
     const auto news = notice_of(one, owner_of(d.ctx), d.ctx.parts);
-    if (news && is_joinable(*news) && has_format<9>(d.ctx.format)) {
+    if (news && is_joinable(*news)) {
       gather(d, *news, event_id_of(one).unique, one.at);
       gathered.insert(news->name);
     } else if (news) {

@@ -48,7 +48,7 @@ result<decision<event>> handle(const state& s, const block& c, const context& ct
     return problem{code::limit_exceeded, "you cannot block any more people"};
   decision<event> d;
   if (changes) d.events.push_back(block_changed{.person = c.person, .on = c.on});
-  if (changes && c.on && has_format<9>(ctx.format))
+  if (changes && c.on)
     d.effects.emplace_back(send_to(bidder::derive_id(c.person), bidder::note_block{}));
   const room::set_block copy{.on = c.on, .list_version = s.version + d.events.size()};
   affected_rooms affected{.rooms = {},

@@ -65,8 +65,7 @@ result<decision<event>> handle(const state& s, const extras::grant_benefit& c, c
   pass_started pass{.category = c.benefit.category,
                     .purchase = extra_id{ctx.caller},
                     .ends_at = end};
-  if (const auto* set = extras::settings_in(ctx.settings.get());
-      set != nullptr && has_format<9>(ctx.format)) {
+  if (const auto* set = extras::settings_in(ctx.settings.get()); set != nullptr) {
     pass.exceptions.emplace();
     pass.listings.emplace();
     for (const auto& one : set->prices)

@@ -218,7 +218,7 @@ void take_benefit_back(draft& d) {
 void revoke(draft& d, end_reason why) {
   const auto before = d.s.phase;
   revoked e{.reason = why};
-  if (why == end_reason::chargeback && d.s.ends_at && has_format<9>(d.ctx.format))
+  if (why == end_reason::chargeback && d.s.ends_at)
     e.days_left = std::chrono::ceil<std::chrono::days>(*d.s.ends_at - d.ctx.now).count();
   if (before != phase::revoked) d.add(e);
   if (before == phase::granted) take_benefit_back(d);
@@ -354,8 +354,7 @@ result<decision<event>> handle(const state& s, const report_payment& c, const co
   set_returned(d, c.returned);
   if (c.is_charged_back) revoke(d, end_reason::chargeback);
   else if (d.s.kept() == 0) revoke(d, end_reason::provider);
-  else if (s.end_reason == end_reason::chargeback && !s.is_refund_due && has_format<9>(ctx.format))
-    restore_after_chargeback(d);
+  else if (s.end_reason == end_reason::chargeback && !s.is_refund_due) restore_after_chargeback(d);
   // A chargeback that has replaced the refund may be won later.
   if (s.is_refund_due) return_rest(d);
   return std::move(d.made);

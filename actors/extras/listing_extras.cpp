@@ -90,7 +90,7 @@ result<decision<event>> request_permit(const state& s, const command& c,
   allowance::take_permit wanted{.category = carried.category,
                                 .free_listings = prices.free_listings.value,
                                 .carried = packed(carried)};
-  if (has_format<9>(ctx.format)) wanted.own_category = category;
+  wanted.own_category = category;
   auto request = send_to(allowance::derive_id(s.seller), wanted, "permit");
   request.is_idempotent = true;
   d.effects.emplace_back(std::move(request));
@@ -201,7 +201,7 @@ void refund_fees_if_rejected(const state& s, decision<event>& d) {
 void refund_unusable_fees(const state& s, const context& ctx, decision<event>& d) {
   const bool may_have_fee =
       (s.extras && !s.extras->permits.empty()) || has_event_of<extras_changed>(d);
-  if (!may_have_fee || d.events.empty() || !has_format<9>(ctx.format)) return;
+  if (!may_have_fee || d.events.empty()) return;
   const auto after = outline_after(s, d);
   const bool has_ended = after.phase == phase::closed || after.phase == phase::removed;
   const auto* prices = has_ended ? nullptr : limiting_prices(after.details, ctx);

@@ -44,11 +44,9 @@ result<decision<event>> handle(const state& s, const redeem& c, const context& c
     return ended_problem();
   if (has_counted(s, c.person)) return decision<event>{};
   decision<event> d{.events = {redeemed{c.person}}};
-  if (has_format<9>(ctx.format)) {
-    auto admission = send_to(c.person, user::join_by_invitation{s.details.id});
-    admission.is_idempotent = true;
-    d.effects.emplace_back(std::move(admission));
-  }
+  auto admission = send_to(c.person, user::join_by_invitation{s.details.id});
+  admission.is_idempotent = true;
+  d.effects.emplace_back(std::move(admission));
   return d;
 }
 

@@ -387,12 +387,6 @@ result<decision<event>> handle(const state& s, const use_credit& c, const contex
     use.reserved += c.amount;
     return decision<event>{.events = {use}};
   }
-  if (!has_format<9>(ctx.format)) {
-    const auto earlier = ctx.now < use.cancellations_until ? use.cancellations : 0;
-    use.cancellations = std::max<std::int64_t>(earlier + c.amount, 0);
-    if (c.amount > 0) use.cancellations_until = ctx.now + cost_memory;
-    return decision<event>{.events = {use}};
-  }
   decision<event> d{.events = {counted_cost{.source_id = ctx.caller,
                                             .purpose = c.purpose,
                                             .amount = c.amount,

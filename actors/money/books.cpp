@@ -154,7 +154,7 @@ result<decision<event>> handle(const state& s, const start& c, const context& ct
   if (is_reading(s) && !c.from_start) return decision<event>{.reply = empty_reply()};
   TRY_VOID(table.next(s.phase, c, role::system));
   started e{.at = ctx.now, .from_start = c.from_start};
-  if (!s.dates_lines_since && has_format<9>(ctx.format)) e.dates_lines = true;
+  if (!s.dates_lines_since) e.dates_lines = true;
   return continue_reading(s, e, ctx);
 }
 

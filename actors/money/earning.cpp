@@ -157,7 +157,7 @@ decision<event> book_after(state s, std::vector<event> events, const context& ct
 /// without the sale. Half of the delay is left for the differences between the clocks.
 decision<event> with_late_sale(const state& s, const report& c, decision<event> d,
                                const context& ctx) {
-  if (!s.order.is_none() || !has_format<9>(ctx.format)) return d;
+  if (!s.order.is_none()) return d;
   const auto month = accounting::month_of(c.placed_at);
   if (month < accounting::month_of(ctx.now - balance::opening_delay / 2))
     d.effects.emplace_back(send_to(balance::derive_id(c.seller), balance::drop_openings{month}));

@@ -90,7 +90,7 @@ void store_transaction(std::vector<effect>& effects, const context& ctx, const t
   effects.emplace_back(store_row{.index = std::string{transactions_index},
                                  .key = std::move(key),
                                  .value = to_compact_form(packed(posted))});
-  if (seller.is_none() || posted.reason == reason::sale || !has_format<9>(ctx.format)) return;
+  if (seller.is_none() || posted.reason == reason::sale) return;
   effects.emplace_back(store_row{.index = postings_index(seller),
                                  .key = accounting::month_of(ctx.now) + row_key::of_id(ctx.self),
                                  .value = packed(ctx.self)});

@@ -57,7 +57,7 @@ psp::authorize make_authorization(const state& s, const context& ctx) {
                          .checkout_id = s.checkout,
                          .refuses_debit = s.details.refuses_debit,
                          .extra = s.details.extra};
-  if (has_format<9>(ctx.format)) request.buyer = s.details.buyer;
+  request.buyer = s.details.buyer;
   if (request.extra) return request;
   auto& numbers = request.orders.emplace();
   for (const auto& one : s.details.shares)
@@ -197,7 +197,7 @@ std::optional<psp::request> flow::request_for(const step& which) const {
       psp::refund wanted{.reference = s.reference,
                          .key = key_of(one),
                          .amount = {one.amount, s.details.amount.currency}};
-      if (one.order && has_format<9>(ctx_.format)) wanted.order = *one.order;
+      if (one.order) wanted.order = *one.order;
       return wanted;
     }
     case step_kind::report_to_order: break;
@@ -560,9 +560,7 @@ void flow::count_decline() {
 }
 
 void flow::count_chargebacks() {
-  if (current_.chargebacks.empty() || current_.details.buyer.is_none() ||
-      !has_format<9>(ctx_.format))
-    return;
+  if (current_.chargebacks.empty() || current_.details.buyer.is_none()) return;
   const auto change =
       cost_of_chargebacks(totals_of(current_)) - cost_of_chargebacks(totals_of(before_));
   if (change != 0)
@@ -599,7 +597,7 @@ void flow::report_to_extra() {
   auto report = make_extra_report(current_);
   if (!report.outcome || report == make_extra_report(before_)) return;
   report.version = current_.version;
-  if (current_.is_clearing && has_format<9>(ctx_.format)) report.is_debit = true;
+  if (current_.is_clearing) report.is_debit = true;
   decision_.effects.emplace_back(send_to(*current_.details.extra, report));
 }
 

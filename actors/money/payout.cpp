@@ -269,7 +269,6 @@ decision<event> take_transfer(state s, const payout_port::transfer_report& repor
       has_bug(bug::lost_transfer_ignored) ? claimed : report.amount.value_or(claimed);
   if (moved == claimed) return advance(s, event_of_transfer(report, ctx), ctx);
   if (moved == 0) return take_reversal(s, report, ctx);
-  if (!has_format<9>(ctx.format)) return advance(s, failed{"wrong_amount"}, ctx);
   payout::apply(s, amount_corrected{moved});
   auto d = advance(s, event_of_transfer(report, ctx), ctx);
   d.events.insert(d.events.begin(), amount_corrected{moved});
@@ -313,7 +312,7 @@ std::optional<event> event_of(const state& s, const payout_port::outcome& outcom
   if (s.payout_ref.empty())
     return submitted{.payout_ref = bank->payout_ref,
                      .arrival_date = bank->arrival_date,
-                     .sent = has_format<9>(ctx.format) ? bank->amount : std::nullopt};
+                     .sent = bank->amount};
   if (bank->status == payout_port::bank_status::paid && s.phase != phase::paid) return paid{};
   if (bank->status != payout_port::bank_status::failed) return std::nullopt;
   if (s.phase == phase::paid) return returned{bank->failure_code};

@@ -185,7 +185,7 @@ void call_carrier(shipment_draft& d, const std::string& step, const carrier_port
 }
 void order_label(shipment_draft& d, const std::string& step) {
   carrier_port::create_label wanted{.parcel = parcel_of(d.s), .rate = d.s.rate.value()};
-  if (has_format<9>(d.ctx.format)) wanted.order = d.s.details.order;
+  wanted.order = d.s.details.order;
   call_carrier(d, step, wanted);
 }
 void read_scans(shipment_draft& d) {

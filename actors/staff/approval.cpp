@@ -111,8 +111,6 @@ result<send> delivery_of(const details& wanted, const context& ctx) {
 
 result<decision<event>> handle(const state& s, const submit& c, const context& ctx) {
   if (s.phase != phase::absent) return decision<event>{.reply = {.created = true}};
-  if (c.details.operation >= operation::retry_refund && !has_format<9>(ctx.format))
-    return problem{code::invalid_transition, "this operation needs the end of the upgrade"};
   TRY(delivery, delivery_of(c.details, ctx));
   decision<event> d{.events = {submitted{.id = approval_id{ctx.self},
                                          .details = c.details,

@@ -37,10 +37,9 @@ call_port read_page(sweep position, const context& ctx) {
   return read_index_rows(page, packed(position));
 }
 
-std::optional<trade_list> list_after(trade_list done, const report_standing& latest,
-                                     const context& ctx) {
+std::optional<trade_list> list_after(trade_list done, const report_standing& latest) {
   // The erasure of a deleted account closes its cases.
-  const bool ends_cases = latest.number != account_closed.number && has_format<9>(ctx.format);
+  const bool ends_cases = latest.number != account_closed.number;
   if (!consequences_of(latest.standing).ends_orders || done == trade_list::waiting_copies ||
       (done == trade_list::purchases && !ends_cases))
     return std::nullopt;
@@ -72,7 +71,7 @@ decision<event> take_page(const state& s, const sweep& position, const index_row
     next.after = rows.back().first;
     if (d.effects.empty()) d.effects.emplace_back(read_page(next, ctx));
     else std::get<send>(d.effects.back()).tag = packed(next);
-  } else if (const auto list = list_after(position.list, s.latest, ctx)) {
+  } else if (const auto list = list_after(position.list, s.latest)) {
     next.list = *list;
     d.effects.emplace_back(read_page(next, ctx));
   } else if (position.round < std::size(sweep_pauses)) {

@@ -37,8 +37,7 @@ std::optional<picture_move_state> picture_mover::read_state() const {
 
 bool picture_mover::is_turned_on() const {
   const auto& set = current_.get();
-  return *set.pictures_move_to_bucket && *set.pictures_store != "cluster" && !serves_copy &&
-         has_format<9>(node_.entities().cluster_format());
+  return *set.pictures_move_to_bucket && *set.pictures_store != "cluster" && !serves_copy;
 }
 
 void picture_mover::tick() {

@@ -121,10 +121,8 @@ void trouble_watch::run_probes() {
     }
   }
   probe_own_node();
-  if (has_format<9>(node_.entities().cluster_format())) {
-    probe_deliveries();
-    probe_overload();
-  }
+  probe_deliveries();
+  probe_overload();
   // The next report replaces one that is lost.
   (void)call_for_probe(node_, troubles::derive_id(parts), report_, runtime_caller);
 }

@@ -270,8 +270,7 @@ std::vector<keys::partition_number> node_context::partitions_to_copy() const {
       local_view()->names.size() <= options.placement.replication;
   // The index numbers its copies from `partitions_max` on.
   const bool has_numbers = partitions_max <= std::numeric_limits<keys::partition_number>::max() / 2;
-  if (!search_index || options.search_copy_bytes == 0 || gets_all_replicas || !has_numbers ||
-      !has_format<9>(cluster_format))
+  if (!search_index || options.search_copy_bytes == 0 || gets_all_replicas || !has_numbers)
     return found;
   const auto known = map.current();
   for (keys::partition_number p = 0; p < known->ranges.size(); ++p) {

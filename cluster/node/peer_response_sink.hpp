@@ -47,7 +47,7 @@ class peer_response_sink final : public response_sink, public scan_sink {
   /// The peer gets the delays while there are any, and once more when they have ended.
   void add_delays(remote_responses& responses) {
     const auto now = node_.clock.monotonic_us();
-    if (now < next_delays_at_us_ || !has_format<9>(node_.cluster_format)) return;
+    if (now < next_delays_at_us_) return;
     next_delays_at_us_ = now + delays_interval_us;
     auto own = node_.delays.read_own(node_.leads);
     const bool has_delay = has_noticeable_delay(own);

@@ -202,8 +202,7 @@ class connection_steps {
                   .saved_by = facts_.author,
                   .saved_at = ports_.clock.now()},
         .key_id = keys.by_id.begin()->first};
-    if (has_new_backup_secret_ && has_format<9>(ports_.entities.cluster_format()))
-      next.awaits_sheet = true;
+    if (has_new_backup_secret_) next.awaits_sheet = true;
     else next.awaits_sheet = saved_.awaits_sheet;
     // Of several keys, that of the backups is certain to be on the recovery sheet.
     const auto backups = facts_.stored.of(connections::service::backups).saved;

@@ -327,9 +327,9 @@ decision_result handle(const state& s, const merge_guest_cart& c, const context&
   return d;
 }
 
-decision_result handle(const state& s, const note_completed_order& c, const context& ctx) {
+decision_result handle(const state& s, const note_completed_order& c, const context&) {
   decision<event> d;
-  if (c.is_undone && has_format<9>(ctx.format)) d.events.emplace_back(trial_orders_forgotten{});
+  if (c.is_undone) d.events.emplace_back(trial_orders_forgotten{});
   if (!c.is_undone && !s.has_completed_order) d.events.emplace_back(first_order_completed{});
   return d;
 }

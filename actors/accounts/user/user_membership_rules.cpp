@@ -41,7 +41,7 @@ void report_removal(const state& s, bool is_removed, const context& ctx,
   static_assert(consequences_of(hindrance::removal) == consequences_of(hindrance::suspension));
   // Unlike a suspension, the seller can end this pause once the market lets them list again.
   vacation::start pause;
-  if (has_format<9>(ctx.format)) pause.is_removal = true;
+  pause.is_removal = true;
   if (is_removed && s.is_seller) effects.emplace_back(send_to(vacation::derive_id(s.id), pause));
   if (s.access.privileges.standing != account_standing::good) return;  // that has ended the deals
   const auto standing = is_removed ? account_standing::suspended : account_standing::good;
@@ -80,9 +80,8 @@ result<decision<event>> handle(const state& s, const request_membership& c, cons
   record.status = requested;
   record.note = c.note;
   auto d = change_membership(s, {.membership = record}, ctx.now);
-  if (has_format<9>(ctx.format))
-    d.effects.emplace_back(send_to(quota::of_membership_notices(ctx.parts), quota::one_an_hour,
-                                   std::string{membership_notice_tag}));
+  d.effects.emplace_back(send_to(quota::of_membership_notices(ctx.parts), quota::one_an_hour,
+                                 std::string{membership_notice_tag}));
   return d;
 }
 

@@ -92,11 +92,8 @@ void auction_draft::cancel_timers() {
 void auction_draft::report(const user_id& person, bid_outcome outcome) {
   note_bid note{.number = item.version + made.events.size(), .outcome = outcome};
   if (const auto* bid = find_bid(a, person)) note.maximum = as_money(a, bid->maximum);
-  if (has_format<9>(ctx.format)) {
-    if (outcome == bid_outcome::open && !is_leading(a, person)) note.is_outbid = true;
-    if (outcome == bid_outcome::unpaid && a.winner && a.winner->resumes_until)
-      note.is_at_once = true;
-  }
+  if (outcome == bid_outcome::open && !is_leading(a, person)) note.is_outbid = true;
+  if (outcome == bid_outcome::unpaid && a.winner && a.winner->resumes_until) note.is_at_once = true;
   made.effects.emplace_back(send_to(bidder::derive_id(person), note));
 }
 
@@ -136,8 +133,7 @@ void auction_draft::award(winning_offer winner, std::int64_t amount,
                                    .quantity = 1,
                                    .durations = {.response_ms = {}, .reservation_ms = time_to_pay},
                                    .fees = a.fees}};
-  if (has_format<9>(ctx.format) && !winner.is_second_chance && !reservation)
-    offered.remind_at = ctx.now + time_to_pay / 2;
+  if (!winner.is_second_chance && !reservation) offered.remind_at = ctx.now + time_to_pay / 2;
   made.effects.emplace_back(send_to(winner.offer, offered));
   if (winner.is_second_chance) return;  // it does not bind the bidder
   cancel_timers();
@@ -189,12 +185,11 @@ std::vector<std::string> auction_draft::allowed_actions() const {
     if (a.status != stage::running || !has_time || !has_checkout()) return names;
     names.emplace_back(action<place_bid>);
     if (a.terms.buy_now_price && a.bids.empty()) names.emplace_back(action<buy_now>);
-    if (has_format<9>(ctx.format) && is_leading(a, ctx.caller) && a.bids.front().maximum > a.price)
+    if (is_leading(a, ctx.caller) && a.bids.front().maximum > a.price)
       names.emplace_back(action<lower_maximum>);
     return names;
   }
-  if (has_format<9>(ctx.format) && a.status == stage::running && !a.bids.empty() &&
-      !is_closing(a, ctx.now))
+  if (a.status == stage::running && !a.bids.empty() && !is_closing(a, ctx.now))
     names.emplace_back(action<end_auction>);
   using enum listing::phase;
   const bool is_editable = item.phase == draft || item.phase == published || item.phase == paused ||

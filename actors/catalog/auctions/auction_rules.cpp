@@ -235,7 +235,7 @@ result<listing_decision> handle(const listing::state& s, const place_bid& c, con
   drop_held_edit(d);
   const auto bid = make_bid_event(d, maximum.amount);
   d.add(bid);
-  if (bid.outbid && has_format<9>(ctx.format)) d.report(*bid.outbid, bid_outcome::open);
+  if (bid.outbid) d.report(*bid.outbid, bid_outcome::open);
   if (is_reported) d.report(user_id{ctx.caller}, bid_outcome::open);
   if (replaces_lowest) d.report(lowest, bid_outcome::lost);
   d.show_soon();
@@ -321,7 +321,7 @@ result<listing_decision> handle(const listing::state& s, const advance_auction&,
     end_bidding(d);
   } else {
     bidders_reminded reminder;
-    if (has_format<9>(ctx.format)) reminder.with_wishers = true;
+    reminder.with_wishers = true;
     if (ctx.now >= d.reminder_time()) d.add(reminder);
     d.set_deadline_timer();
   }
@@ -508,7 +508,7 @@ result<reply_value> answer_query(const listing::state& s, const read_bidders&, c
 
 since_format<9, listing::quoted_auction> quote_auction(const listing::state& s,
                                                        const context& ctx) {
-  if (!s.auction || !has_format<9>(ctx.format)) return {};
+  if (!s.auction) return {};
   return listing::quoted_auction{auction_draft{s, ctx}.fees()};
 }
 

@@ -299,10 +299,10 @@ decision_result handle(const state& s, const convert& c, const context& ctx) {
 
 send supersede_offer(const offer_id& offer) { return send_to(offer, supersede{}); }
 
-void void_agreements_if_hidden(const state& s, const context& ctx, decision<event>& d) {
+void void_agreements_if_hidden(const state& s, decision<event>& d) {
   static_assert(consequences_of(hindrance::moderation).ends_agreed_prices);
   const auto hides = [](const event& e) { return is_one_of<rejected, changes_requested>(e); };
-  if (!has_format<9>(ctx.format) || std::ranges::none_of(d.events, hides)) return;
+  if (std::ranges::none_of(d.events, hides)) return;
   for (const auto& [holder, reservation] : s.holds)
     if (offer_id::has_same_kind(holder))
       d.effects.emplace_back(send_to(offer_id{holder}, void_agreement{}));
@@ -408,7 +408,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   if (made) keep_ad_consistent(s, ctx, *made);
   if (made && std::any_of(made->events.begin(), made->events.end(), ends_offers))
     for (const auto& offer : s.offers) made->effects.push_back(supersede_offer(offer.id));
-  if (made) void_agreements_if_hidden(s, ctx, *made);
+  if (made) void_agreements_if_hidden(s, *made);
   if (made && !std::holds_alternative<erase_person>(c)) keep_sold_edition(s, ctx, *made);
   if (made)
     for (const auto& e : made->events) report_picture_uses(s, e, made->effects);

@@ -75,8 +75,7 @@ void review_publication(const state& s, const moderation::screening& screened, c
   const auto after = moderation::submit(content_of(s), screened, s.review.standing, d.effects);
   if (after.is_public()) return;
   submitted e{.revision = after.revision, .at = ctx.now};
-  if (s.phase == phase::draft && std::ranges::all_of(screened.rules, moderation::is_spam_rule) &&
-      has_format<9>(ctx.format))
+  if (s.phase == phase::draft && std::ranges::all_of(screened.rules, moderation::is_spam_rule))
     e.is_held_by_safeguards = true;
   d.events = {e};
   if (after.status == moderation::content_status::rejected) d.events.push_back(rejected{ctx.now});

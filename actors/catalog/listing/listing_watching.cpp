@@ -29,7 +29,7 @@ send send_news(const state& s, const context& ctx) {
               .price = s.details.price.value,
               .occasions = s.occasions,
               .category = s.details.category.value};
-  if (s.auction && has_format<9>(ctx.format)) {
+  if (s.auction) {
     latest.is_on_sale = s.auction->status == auctions::stage::running;
     latest.auction_ends_at = s.auction->ends_at;
   }

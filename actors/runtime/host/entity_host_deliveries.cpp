@@ -43,8 +43,7 @@ void entity_host::start_deliveries() {
 /// Starts a delivery as a step of a chain if possible. Otherwise the outbox sends it after the
 /// commit.
 void entity_host::start_delivery(outgoing_delivery delivery, instant at) {
-  if (has_format<9>(ports_.entities->cluster_format()))
-    std::visit([at](auto& one) { one.at = at; }, delivery.effect);
+  std::visit([at](auto& one) { one.at = at; }, delivery.effect);
   auto request = make_chain_request(delivery);
   if (!request) return store_in_outbox(std::move(delivery));
   const auto id = request->id;

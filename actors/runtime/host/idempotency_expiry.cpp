@@ -75,7 +75,7 @@ void idempotency_expiry::tick() {
   if (has_bug(bug::records_expire_by_calendar))
     return erase_before(idempotency_day_of(host_.ports.clock->now()) - 1);
   const bool is_asked = std::exchange(is_asked_, false);
-  if (!has_format<9>(host_.ports.entities->cluster_format()) || !has_settled_slots()) return;
+  if (!has_settled_slots()) return;
   if (is_asked ||
       (host_.days.has_day_before(wanted) && host_.ports.clock->steady_now() >= next_inquiry_))
     advance_marks(wanted);

@@ -284,9 +284,7 @@ std::uint32_t outbox::first_day_in_use() const {
 
 request_envelope outbox::make_request(const std::string& key, const queued_effect& delivery) const {
   auto request = make_delivery_request(key, std::get<queued_send>(delivery), *ports_.map);
-  const auto day = day_of(delivery);
-  if (day && (*day > 0 || has_format<9>(ports_.entities->cluster_format())))
-    request.delivery_day = *day;
+  if (const auto day = day_of(delivery)) request.delivery_day = *day;
   return request;
 }
 

@@ -50,10 +50,8 @@ quota::take_lease make_buyer_lease(const state& s, const context& ctx) {
                            .is_paying = is_paying && s.purchase.total.amount > 0,
                            .replaced = s.lease->replaced};
   wanted.terms.declines = s.lease->declines;
-  if (has_format<9>(ctx.format)) {
-    wanted.terms.amount = s.purchase.total.amount;
-    wanted.debits_max = scale_limit(quota::newcomer_debits_max, s.purchase.quota->trust);
-  }
+  wanted.terms.amount = s.purchase.total.amount;
+  wanted.debits_max = scale_limit(quota::newcomer_debits_max, s.purchase.quota->trust);
   if (s.purchase.cart) wanted.terms.goods.push_back(quota::hash_of_goods(*s.purchase.cart));
   for (const auto& line : s.purchase.lines)
     wanted.terms.goods.push_back(quota::hash_of_goods(line.item.listing_id));
@@ -187,8 +185,7 @@ void saga::end_leases() {
     add_effect(make_end_of_lease(quota_of_step(current_, ctx_, step_kind::network_lease), end));
   end.declines = current_.lease->declines;
   end.clears_strikes = current_.group && current_.purchase.total.amount > 0;
-  if (current_.purchase.terms.recall_ms && has_format<9>(ctx_.format))
-    end.debit = current_.purchase.total.amount;
+  if (current_.purchase.terms.recall_ms) end.debit = current_.purchase.total.amount;
   add_effect(make_end_of_lease(quota_of_step(current_, ctx_, step_kind::lease), end));
 }
 

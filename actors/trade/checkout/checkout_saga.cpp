@@ -155,7 +155,7 @@ payment::command make_charge_command(const state& s, const context& ctx) {
                           .amount = s.purchase.total,
                           .method = s.payment_method.value_or(""),
                           .shares = std::move(shares)}};
-  if (has_format<9>(ctx.format)) command.details.sales = std::move(sales);
+  command.details.sales = std::move(sales);
   // A buyer can keep the items and recall a debit, so the safeguards limit it. Debits are in euros.
   if (const auto& facts = s.purchase.quota) {
     auto debit_max = scale_limit(quota::newcomer_debits_max, facts->trust);

@@ -388,7 +388,7 @@ order::command outcome_for_order(const state& s, const context& ctx) {
   const auto& what = s.resolution->remedy;
   // Only a decision passes the seller's credit: two accomplices could agree, or miss a deadline.
   since_format<9, bool> is_awarded;
-  if (s.resolution->basis == basis::decision && has_format<9>(ctx.format)) is_awarded = true;
+  if (s.resolution->basis == basis::decision) is_awarded = true;
   switch (what.outcome) {
     case outcome::refund_full: return order::demand_refund{is_awarded};
     case outcome::refund_partial:

@@ -282,11 +282,10 @@ decision_result handle(const state& s, const withdraw& c, const context& ctx) {
 
 /// A payment may be under way while a checkout holds the offer, so the end then waits for it.
 template <class Command>
-decision_result end_by_hindrance(const state& s, const Command& c, role by, const context& ctx) {
+decision_result end_by_hindrance(const state& s, const Command& c, role by) {
   const bool is_held = s.phase == phase::checking_out;
   const auto to = table.next(is_held ? phase::accepted : s.phase, c, role::saga);
   if (!to || s.postponed_end) return decision<event>{};
-  if (!has_format<9>(ctx.format)) return is_held ? decision<event>{} : end_offer(s, *to, by);
   if (is_held) return decision<event>{.events = {end_postponed{{.phase = *to, .by = by}}}};
   return end_offer(s, *to, by, true);
 }
@@ -294,14 +293,14 @@ decision_result end_by_hindrance(const state& s, const Command& c, role by, cons
 decision_result handle(const state& s, const end_trade& c, const context& ctx) {
   const auto who = role_of(s, departure::person_of(ctx.caller));
   if (!is_party(who)) return entity_not_found();
-  return end_by_hindrance(s, c, who, ctx);
+  return end_by_hindrance(s, c, who);
 }
 
 decision_result handle(const state& s, const void_agreement& c, const context& ctx) {
   // It has overtaken the `award`. This refusal makes the listing's outbox send it again.
   if (s.phase == phase::absent) return problem{code::overloaded, "the offer does not exist yet"};
   if (role_of(s, ctx.caller) != role::saga) return entity_not_found();
-  return end_by_hindrance(s, c, role::staff, ctx);
+  return end_by_hindrance(s, c, role::staff);
 }
 
 // -- decide: the timer and the listing ------------------------------------------------------------

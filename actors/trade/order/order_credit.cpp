@@ -242,9 +242,7 @@ void award_refunds(draft& d) {
 }
 
 bool release_waiting_refunds(draft& d, const command& c) {
-  if (!is_one_of<refund>(c) || d.who != role::staff || refundable(d.s) > 0 ||
-      !has_format<9>(d.ctx.format))
-    return false;
+  if (!is_one_of<refund>(c) || d.who != role::staff || refundable(d.s) > 0) return false;
   const auto unsent = credit_of(d.s).unsent;
   const auto oldest = std::ranges::find_if(d.s.history, [&](const history_entry& one) {
     return one.refund_id && unsent.contains(*one.refund_id);

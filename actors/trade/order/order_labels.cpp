@@ -91,7 +91,7 @@ bool is_new_label_due(const state& s) {
 
 void store_label(draft& d, std::uint32_t number, const label_link& link) {
   labels_changed e{d.s.labels.value_or(label_state{})};
-  if (!d.s.labels && has_format<9>(d.ctx.format)) e.labels.pays_outbound_last = true;
+  if (!d.s.labels) e.labels.pays_outbound_last = true;
   e.labels.links[number] = link;
   if (d.s.labels != e.labels) d.add(std::move(e));
 }

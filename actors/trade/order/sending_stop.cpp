@@ -3,7 +3,7 @@
 namespace resalehub::order {
 
 void update_sending_stop(draft& d, const report_payment& latest) {
-  if (!has_format<9>(d.ctx.format) || !awaits_seller(d.s)) return;
+  if (!awaits_seller(d.s)) return;
   const bool is_doubted = latest.is_under_inquiry || latest.is_chargeback_open;
   if (is_doubted && !d.s.stopped_at) d.add(sending_stopped{d.ctx.now});
   // A lost chargeback that has returned all the money ends the order instead.

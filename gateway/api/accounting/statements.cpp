@@ -117,8 +117,6 @@ seller_statement make_statement(seller_statement shown,
 
 task<result<balance::statement_openings>> read_kept_openings(request_context& context,
                                                              user_id seller) {
-  if (!has_format<9>(context.services().ports.entities.cluster_format()))
-    co_return balance::statement_openings{};
   co_return co_await context.call(balance::derive_id(seller), balance::read_openings{});
 }
 
@@ -126,7 +124,7 @@ task<result<balance::statement_openings>> read_kept_openings(request_context& co
 task<void> keep_new_opening(loop_state& loop, user_id seller,
                             const accounting::movement_reader& reader) {
   const auto found = reader.new_opening();
-  if (!found || !has_format<9>(loop.shared.ports.entities.cluster_format())) co_return;
+  if (!found) co_return;
   auto command =
       request_to(balance::derive_id(seller), *found, gateway_caller, loop.shared.deadline());
   [[maybe_unused]] const auto outcome = co_await loop.entities->call(std::move(command));

@@ -80,8 +80,7 @@ handler_result cancel_own_deletion(request_context& context) {
   const bool may_list =
       settings->membership() != nullptr && is_admitted(*settings, circle::sellers, &context.rights);
   deletion::cancel command;
-  if (may_list && has_format<9>(context.services().ports.entities.cluster_format()))
-    command.may_list = true;
+  if (may_list) command.may_list = true;
   CO_TRY(response, co_await context.relay(deletion::derive_id(context.user()), command));
   // The deletion delivers this reliably, but perhaps only after the response.
   if (may_list && !context.is_replay)

@@ -184,11 +184,11 @@ std::optional<user::merge_guest_cart> merge_at_sign_in(
 
 // -- tokens ---------------------------------------------------------------------------------------
 
-/// Returns nothing without a well-formed Idempotency-Key, or before the cluster can store the hash.
+/// Returns nothing without a well-formed Idempotency-Key.
 since_format<9, std::uint64_t> hash_refresh_key(const request_context& context) {
   const auto& shared = context.services();
   const auto key = idempotency_key_of(context.request);
-  if (!key || !has_format<9>(shared.ports.entities.cluster_format())) return {};
+  if (!key) return {};
   return body_fingerprint_of(shared.keys.fingerprint, *key);
 }
 
@@ -320,13 +320,13 @@ handler_result start_first_session(const request_context& context, const user_id
     co_return problem{code::already_exists, "An account with this e-mail address exists already."};
   command.client = client_info_of_request(context);
   command.merge = merge_at_sign_in(context, choices.guest_token);
-  if (invitation && has_format<9>(context.services().ports.entities.cluster_format()))
+  if (invitation)
     if (const auto id = read_member_token(context, invitation->value)) command.invitation = *id;
   auto request = context.gateway_request_to(account, command);
   // Two people who sign up are both anonymous and may have chosen the same key.
   request.id = derive_request_id("signup", key, command.profile.email.value);
   auto response = co_await context.send(std::move(request));
-  // From data format 9 on, the account does this reliably, but perhaps only after the response.
+  // The account does this reliably, but perhaps only after the response.
   if (response && invitation)
     std::ignore = co_await use_member_invitation(context, invitation->value, account);
   co_return make_session_response(context, std::move(response), 201,

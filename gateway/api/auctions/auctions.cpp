@@ -48,9 +48,7 @@ template <class Command, class Body>
 handler_result relay_as_bidder(request_context& context, const Body& body) {
   Command command{.body = body};
   if constexpr (std::is_same_v<Command, auctions::buy_now>)
-    if (safeguards_in_force(context) &&
-        has_format<9>(context.services().ports.entities.cluster_format()))
-      command.reservation_ms = *context.services().options.set->checkout_reservation_ms;
+    command.reservation_ms = *context.services().options.set->checkout_reservation_ms;
   auto response = co_await context.relay_to_path<Command, listing::protocol>(command);
   if (response || response.problem().code != auctions::needs_admission) co_return response;
   CO_TRY_VOID(co_await admit_bidder(context));

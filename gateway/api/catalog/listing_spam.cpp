@@ -106,8 +106,7 @@ task<std::optional<problem>> screen_edit_spam(const request_context& context,
   CO_TRY(has_code, co_await has_newcomers_qr_code(context, added));
   if (has_code)
     co_return problem{code::content_blocked, "A new account cannot add a photo with a QR code."};
-  if (before.status == listing::phase::pending_review &&
-      has_format<9>(context.services().ports.entities.cluster_format())) {
+  if (before.status == listing::phase::pending_review) {
     const auto text = listing::moderated_text(after);
     CO_TRY(whole, co_await screen_text(context, moderation::content_kind::listing, text));
     command.screening = whole;

@@ -33,11 +33,9 @@ picture::announce make_picture_announcement(const gateway_services& shared, pict
 
 task<result<decoded_picture>> decode_upload(gateway_services& shared, std::string_view bytes,
                                             const picture::source* announced) {
-  const bool has_new_format = has_format<9>(shared.ports.entities.cluster_format());
-  const picture_to_decode job{
-      .bytes = bytes,
-      .announced = announced,
-      .formats = has_new_format ? opaque_files::webp : opaque_files::jpeg_and_webp};
+  const picture_to_decode job{.bytes = bytes,
+                              .announced = announced,
+                              .formats = opaque_files::webp};
   co_return co_await shared.pictures->decode(job);
 }
 

@@ -29,8 +29,7 @@ task<result<moderation::screening>> screen_message(loop_state& loop, content_aut
   if (screened.hides() &&
       screened.rules == std::vector{std::string{moderation::newcomer_link_rule}} &&
       std::ranges::count(signs, moderation::danger_sign::qr_code) == 0 &&
-      links_in(loop, text, moderation::link_kind::other_host).empty() &&
-      has_format<9>(loop.shared.ports.entities.cluster_format()))
+      links_in(loop, text, moderation::link_kind::other_host).empty())
     screened.passes_after_order = true;
   if (!screened.hides() && !is_everyday_text(text, signs)) screened.is_uncounted = true;
   co_return screened;

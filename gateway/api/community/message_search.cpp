@@ -41,7 +41,7 @@ task<result<searched_rooms>> find_listed_rooms(request_context& context, std::st
   if (listed.has_more) {
     found.next = found.rooms.back().position;
     found.rooms.pop_back();
-  } else if (listed.is_full && has_format<9>(context.services().ports.entities.cluster_format())) {
+  } else if (listed.is_full) {
     found.next = dropped_room_mark;
   }
   co_return found;

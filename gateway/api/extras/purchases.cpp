@@ -136,8 +136,7 @@ task<result<extra::buy>> make_extra_purchase(const request_context& context,
   CO_TRY_VOID(co_await check_deliverable(context, terms.benefit));
   extra::buy command{.expected = {.benefit = terms.benefit, .price = body.expected_price.value}};
   if (body.expected_days) command.expected.benefit.days = body.expected_days->value;
-  const bool is_current_format = has_format<9>(context.services().ports.entities.cluster_format());
-  if (const auto duty = settings->duties().seller_kinds; duty.on && is_current_format) {
+  if (const auto duty = settings->duties().seller_kinds; duty.on) {
     CO_TRY(profile, co_await context.call(context.user(), user::read_public_profile{}));
     const auto& declaration = profile.seller_declaration;
     if (!declaration || declaration->declared.kind != seller_kind::business)
@@ -146,11 +145,9 @@ task<result<extra::buy>> make_extra_purchase(const request_context& context,
   if (!body.payment_method) co_return std::move(command);
   CO_TRY_VOID(co_await check_recent_declines(context));
   command.payment_method = body.payment_method->value;
-  if (safeguards_in_force(context))
-    command.limits = extra::decline_limits{.network = client_info_of_request(context).device,
-                                           .per_day = daily_declines_max(context)};
-  if (command.limits && is_current_format)
-    command.limits->debits_max = scale_limit(quota::newcomer_debits_max, context.rights.trust);
+  command.limits = extra::decline_limits{.network = client_info_of_request(context).device,
+                                         .per_day = daily_declines_max(context)};
+  command.limits->debits_max = scale_limit(quota::newcomer_debits_max, context.rights.trust);
   co_return std::move(command);
 }
 

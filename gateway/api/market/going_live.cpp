@@ -28,22 +28,10 @@ handler_result become_first_owner(request_context& context, const first_owner_bo
   CO_TRY_VOID(co_await check_setup_token(context, body.token.value));
   if (!context.caller)
     co_return problem{code::unauthenticated, "The link is valid. Sign up or sign in first."};
-  market::claim_ownership claim{.owner = context.user()};
-  const auto id = market::derive_id(context.parts());
-  if (has_format<9>(context.services().ports.entities.cluster_format())) {
-    claim.session = context.caller->session;
-    auto request = context.request_to(id, claim);
-    request.by = gateway_caller;
-    co_return co_await context.relay(std::move(request));
-  }
-  CO_TRY_VOID(co_await context.call(context.gateway_request_to(id, claim)));
-  const user::allow_enrolment enrolment{.session = context.caller->session, .link = {}};
-  CO_TRY_VOID(co_await context.call(context.gateway_request_to(context.user(), enrolment)));
-  // The link proves access to the output of a node, which only an operator has.
-  auto promotion = context.request_to(context.user(), user::set_roles{{staff_role::administrator}});
-  promotion.by = operator_caller;
-  CO_TRY_VOID(co_await context.call(std::move(promotion)));
-  co_return no_content();
+  const market::claim_ownership claim{.owner = context.user(), .session = context.caller->session};
+  auto request = context.request_to(market::derive_id(context.parts()), claim);
+  request.by = gateway_caller;
+  co_return co_await context.relay(std::move(request));
 }
 
 }  // namespace

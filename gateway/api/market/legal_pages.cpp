@@ -82,9 +82,6 @@ handler_result publish_legal_page(request_context& context, const legal_page_bod
                                      .reported_by = reporter_of(context)};
   CO_TRY(response, co_await context.send(
                        context.request_to(legal_pages::market_pages_id(context.parts()), command)));
-  const std::string page{name_of(body.page)};
-  if (!response.replayed && !command.reported_by)
-    co_await report_to_administrators(context, user::alert_topic::legal_page_published, page);
   co_return to_http_response(response, to_document(format_page(response.reply)));
 }
 

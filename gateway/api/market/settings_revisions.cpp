@@ -179,16 +179,10 @@ handler_result save_settings(request_context& context, const market::market_sett
   if (command.changed.empty() && latest.revision > 0)
     co_return settings_response(std::move(latest));
   if (!is_operator) command.author = context.user();
-  const bool is_reported =
-      latest.document.safeguards.value_or(ports.settings.defaults()->safeguards()).on &&
-      !market::is_cosmetic(command);
-  if (is_reported) command.reported_by = reporter_of(context, /*had_safeguards=*/true);
+  if (!market::is_cosmetic(command)) command.reported_by = reporter_of(context);
   context.expected_version = latest.revision;
   CO_TRY(saved, co_await context.call(market::derive_id(context.parts()), command));
   ports.settings.install(document, saved.revision);
-  if (is_reported && !command.reported_by)
-    co_await report_to_administrators(context, user::alert_topic::settings_changed,
-                                      market::describe_changes(command), /*had_safeguards=*/true);
   co_return settings_response({saved.revision, document});
 }
 

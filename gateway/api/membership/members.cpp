@@ -54,16 +54,6 @@ handler_result read_own_membership(request_context& context) {
   co_return json_response(200, show_membership(rules, person));
 }
 
-/// From data format 9 on, the account does this itself.
-task<std::optional<problem>> announce_membership_request(const request_context& context) {
-  if (has_format<9>(context.services().ports.entities.cluster_format())) co_return std::nullopt;
-  const auto hourly = quota::of_membership_notices(context.parts());
-  CO_TRY_VOID(co_await context.call(context.gateway_request_to(hourly, quota::one_an_hour)));
-  const user::report_change news{.topic = user::alert_topic::membership_requested, .detail = {}};
-  CO_TRY_VOID(co_await context.call(context.gateway_request_to(context.user(), news)));
-  co_return std::nullopt;
-}
-
 /// Returns the reply that the caller's account has stored under the request's key, if there is one.
 template <class Command>
 task<result<std::optional<user::member_profile>>> find_first_reply(const request_context& context) {
@@ -91,9 +81,6 @@ handler_result request_own_membership(request_context& context,
                       "Staff have decided already, or this market needs no request from you."};
   const user::request_membership command{body.note.value_or(user::membership_note{})};
   CO_TRY(person, co_await context.call(context.user(), command));
-  const auto failure = co_await announce_membership_request(context);
-  if (failure && failure->code != code::rate_limited)
-    log_event(log_level::warning, "membership_request_not_announced", {{"why", failure->detail}});
   co_return json_response(200, show_membership(rules, person));
 }
 

@@ -118,7 +118,6 @@ const std::vector<queue>& all_queues() {
 }
 
 task<void> report_list(loop_state& loop) {
-  if (!has_format<9>(loop.shared.ports.entities.cluster_format())) co_return;
   const auto reported = co_await try_to_report(loop);
   if (!reported) log_event(log_level::info, "to_do_not_read", {{"why", reported.problem().detail}});
 }

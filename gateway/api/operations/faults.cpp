@@ -98,8 +98,7 @@ handler_result set_node_fault(request_context& context, const node_fault_body& b
 
 handler_result end_fault(request_context& context) {
   const auto& ports = context.services().ports;
-  // A node of an older version would count the message as malformed.
-  if (!require_faults(context) && has_format<9>(ports.entities.cluster_format()))
+  if (!require_faults(context))
     ports.cluster->inject_fault(ports.cluster->health()->self, {.is_for_all = true});
   return send_fault_to_partitions(context, packed(live_fault{}));
 }

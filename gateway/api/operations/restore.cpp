@@ -57,9 +57,7 @@ controller::confirm_restore make_restore_confirmation(const gateway_services& se
   const reconciliation::providers outside{
       .has_payments = payment_keys_of(set).is_provider,
       .has_carrier = carrier_of(set) == "sendcloud" || awaits_carrier};
-  if (outside == reconciliation::providers{} ||
-      !has_format<9>(services.ports.entities.cluster_format()))
-    return {};
+  if (outside == reconciliation::providers{}) return {};
   return {.providers = outside};
 }
 

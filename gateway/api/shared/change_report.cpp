@@ -1,7 +1,6 @@
 #include "gateway/api/shared/change_report.hpp"
 
 #include "actors/accounts/user/user.hpp"
-#include "actors/market/active_settings.hpp"
 #include "base/log.hpp"
 
 namespace resalehub {
@@ -20,28 +19,20 @@ static task<std::optional<problem>> report_through_account(const request_context
   co_return sent.problem();
 }
 
-static bool is_report_due(const request_context& context, bool had_safeguards) {
-  return context.row.is_for_staff() &&
-         (had_safeguards || context.services().settings()->safeguards().on);
-}
-
-since_format<9, user_id> reporter_of(const request_context& context, bool had_safeguards) {
-  if (!is_report_due(context, had_safeguards) ||
-      !has_format<9>(context.services().ports.entities.cluster_format()))
-    return std::nullopt;
+since_format<9, user_id> reporter_of(const request_context& context) {
+  if (!context.row.is_for_staff()) return std::nullopt;
   return context.user();
 }
 
 task<std::optional<problem>> report_to_administrators(const request_context& context,
-                                                      user::alert_topic topic, std::string detail,
-                                                      bool had_safeguards) {
-  if (!is_report_due(context, had_safeguards)) co_return std::nullopt;
+                                                      user::alert_topic topic, std::string detail) {
+  if (!context.row.is_for_staff()) co_return std::nullopt;
   co_return co_await report_through_account(context, context.user(), topic, std::move(detail));
 }
 
 task<std::optional<problem>> report_new_roles(const request_context& context, user_id account,
                                               const std::vector<staff_role>& roles) {
-  if (!context.caller || !context.services().settings()->safeguards().on) co_return std::nullopt;
+  if (!context.caller) co_return std::nullopt;
   std::string names;
   for (const auto role : enum_values<staff_role>)
     if (std::ranges::count(roles, role) > 0)

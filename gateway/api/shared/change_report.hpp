@@ -8,16 +8,12 @@
 namespace resalehub {
 
 /// Returns the value of a command's `reported_by`, with which the entity reports its change
-/// reliably. It is empty if no report is due, and before data format 9: then call
-/// `report_to_administrators` after the change.
-since_format<9, user_id> reporter_of(const request_context& context, bool had_safeguards = false);
+/// reliably. It is empty unless a member of staff makes the change.
+since_format<9, user_id> reporter_of(const request_context& context);
 
-/// Does nothing for an operator, and while the safeguards are off, unless the
-/// change itself has ended them. It logs its failure, so the caller of a committed change may
-/// ignore that.
+/// Reports what no entity reports by itself. Does nothing for an operator.
 task<std::optional<problem>> report_to_administrators(const request_context& context,
-                                                      user::alert_topic topic, std::string detail,
-                                                      bool had_safeguards = false);
+                                                      user::alert_topic topic, std::string detail);
 
 /// Like that, for the account that gets the roles. Call it before the change, so that an
 /// administrator who loses the role is notified, too.

@@ -64,7 +64,6 @@ task<result<std::int64_t>> count_unfilled_slots(const request_context& context) 
 task<bool> has_newest_indexes(const request_context& context) {
   auto& loop = context.loop;
   if (loop.is_filled_in) co_return true;
-  if (!has_format<9>(loop.shared.ports.entities.cluster_format())) co_return false;
   const scan state{.index = std::string{unfilled_slots_index},
                    .deadline = context.deadline,
                    .skips_chat = true};

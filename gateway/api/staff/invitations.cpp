@@ -106,24 +106,13 @@ handler_result accept_staff_invitation(request_context& context, const staff_tok
   const auto audited =
       packed(audit_log::staff_request{.by = found.token.inviter,
                                       .route = "POST " + std::string{context.row.at.pattern}});
-  if (has_format<9>(context.services().ports.entities.cluster_format())) {
-    const user::redeem_invitation command{.id = found.token.id,
-                                          .invited = context.user(),
-                                          .session = context.caller->session};
-    auto request = context.request_to(found.token.inviter, command);
-    request.by = gateway_caller;
-    request.staff_request = audited;
-    co_return co_await context.relay(std::move(request));
-  }
-  const user::end_invitation use{found.token.id};
-  CO_TRY_VOID(co_await context.call(context.gateway_request_to(found.token.inviter, use)));
-  const user::allow_enrolment enrolment{.session = context.caller->session, .link = {}};
-  CO_TRY_VOID(co_await context.call(context.gateway_request_to(context.user(), enrolment)));
-  auto promotion = context.request_to(context.user(), granted);
-  promotion.by = staff_caller;
-  promotion.staff_request = audited;
-  CO_TRY_VOID(co_await context.call(std::move(promotion)));
-  co_return no_content();
+  const user::redeem_invitation command{.id = found.token.id,
+                                        .invited = context.user(),
+                                        .session = context.caller->session};
+  auto request = context.request_to(found.token.inviter, command);
+  request.by = gateway_caller;
+  request.staff_request = audited;
+  co_return co_await context.relay(std::move(request));
 }
 
 }  // namespace

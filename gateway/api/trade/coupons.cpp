@@ -3,8 +3,6 @@
 
 #include "gateway/api/trade/coupons.hpp"
 
-#include "actors/accounts/user/user.hpp"
-#include "actors/market/active_settings.hpp"
 #include "base/text.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/api/shared/change_report.hpp"
@@ -34,26 +32,14 @@ handler_result disable_coupon(request_context& context) {
 
 handler_result create_market_coupon(request_context& context, const coupon::create_body& body) {
   const auto& shared = context.services();
-  if (shared.settings()->safeguards().on && !*shared.options.set->admin_moves_money)
+  if (!*shared.options.set->admin_moves_money)
     co_return problem{code::forbidden,
                       "The market pays for its coupons, so nobody can create one while "
                       "admin.moves_money is off."};
-  CO_TRY(response, co_await create_coupon(context, body));
-  if (response.status == 201 && !reporter_of(context))
-    co_await report_to_administrators(context, user::alert_topic::coupon_changed, body.code.value);
-  co_return response;
-}
-
-handler_result disable_market_coupon(request_context& context) {
-  CO_TRY(response, co_await disable_coupon(context));
-  if (!reporter_of(context))
-    co_await report_to_administrators(context, user::alert_topic::coupon_changed,
-                                      context.path_parameters.at(0));
-  co_return response;
+  co_return co_await create_coupon(context, body);
 }
 
 route as_market_coupon_route(route row) {
-  if (row.at.method == http_method::del) row.handler = disable_market_coupon;
   if (row.at.method != http_method::post) return row;
   row.handler = with_body<create_market_coupon>;
   row.problems.push_back(code::forbidden);

@@ -149,9 +149,6 @@ handler_result list_services(request_context& context) {
 result<connections::service> service_in_path(const request_context& context) {
   const auto which = enum_from_name<connections::service>(context.path_parameters.at(0));
   if (!which) return no_resource_problem();
-  if (which == connections::service::pictures &&
-      !has_format<9>(context.services().ports.entities.cluster_format()))
-    return problem{code::invalid_transition, "Finish the upgrade first."};
   return *which;
 }
 
@@ -185,7 +182,7 @@ task<std::optional<problem>> announce_and_change(const request_context& context,
                                    : user::alert_topic::connection_changed;
   const auto detail = name_service_for_mail(command.service) + ": " +
                       (command.next ? command.next->label.host : "–");
-  CO_TRY_VOID(co_await report_to_administrators(context, topic, detail, /*had_safeguards=*/true));
+  CO_TRY_VOID(co_await report_to_administrators(context, topic, detail));
   CO_TRY_VOID(co_await context.call(connections::derive_id(context.parts()), command));
   co_return std::nullopt;
 }

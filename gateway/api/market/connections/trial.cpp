@@ -145,8 +145,7 @@ handler_result end_trial(request_context& context, const trial_end_body& body) {
                         tried.findings.front().subject + ": " + tried.findings.front().advice};
   }
   const std::string mode{name_of(body.target)};
-  CO_TRY_VOID(co_await report_to_administrators(context, user::alert_topic::trial_ending, mode,
-                                                /*had_safeguards=*/true));
+  CO_TRY_VOID(co_await report_to_administrators(context, user::alert_topic::trial_ending, mode));
 
   const auto& ports = context.services().ports;
   auto note = context.request_to(market::derive_id(context.parts()), market::note_trial_end{});
