@@ -188,6 +188,7 @@ add_library(resalehub_actors STATIC
   market/presets.cpp
   market/redirect.cpp
   market/restriction_commands.cpp
+  market/safeguards.cpp
   market/settings_check.cpp
   market/vat_number.cpp
   office/list_rows.cpp

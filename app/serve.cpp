@@ -26,6 +26,7 @@
 #include "app/format2/migrate_command.hpp"
 #include "app/health/damage.hpp"
 #include "app/health/trouble_watch.hpp"
+#include "app/live_defaults.hpp"
 #include "app/owner_invitation.hpp"
 #include "app/picture_bucket_owner.hpp"
 #include "app/settings_follower.hpp"
@@ -154,8 +155,7 @@ class server {
   current_options current_{options_};
   push_forwarder pushes_;
   market::settings_copy settings_{*default_settings_of(options_),
-                                  !payment_mode_of(options_).is_none(),
-                                  *options_.safeguards_enabled};
+                                  !payment_mode_of(options_).is_none()};
   driver_connector connector_;
   connections_follower connections_{current_, entropy_, pushes_};
   settings_follower settings_follower_{settings_, connections_};
@@ -204,6 +204,7 @@ result<done> server::start() {
     monitor_.add_metrics(exporter_->metrics());
   }
   if (auto started = start_node(); !started) return started;
+  TRY_VOID(store_live_defaults(options_));
   TRY_VOID(trial_.start(*node_));
   TRY(secret, load_cluster_secret());
   services_.start(node_->entities(), node_->admin(), node_->delays(), secret);
@@ -324,7 +325,8 @@ void server::limit_charges() {
   settings_.set_charge_limits({.currencies = *provider_currencies_of(options_),
                                .is_main_currency_only = lacks_currencies && is_new,
                                .minimums = services_.charge_minimums(),
-                               .is_play_money = payment_mode_of(current_.get()).is_trial()});
+                               .is_play_money = payment_mode_of(current_.get()).is_trial(),
+                               .is_real_money = payment_mode_of(current_.get()).is_live()});
   if (lacks_currencies && !is_new)
     log_event(log_level::warning, "unsafe_setting",
               {{"detail",

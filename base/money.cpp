@@ -1,6 +1,7 @@
 #include "base/money.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 
 namespace resalehub {
@@ -9,6 +10,7 @@ namespace {
 struct currency_row {
   std::string_view code;
   int exponent;
+  std::int64_t per_euro;  ///< minor units, from rounded exchange rates of 2025
 };
 
 // The currencies in "List One" of ISO 4217, as published on 2026-09-17, with their number of
@@ -16,33 +18,46 @@ struct currency_row {
 // in them. https://www.six-group.com/en/products-services/financial-information/data-standards.html
 // clang-format off
 constexpr currency_row currencies[] = {
-    {"AED", 2}, {"AFN", 2}, {"ALL", 2}, {"AMD", 2}, {"AOA", 2}, {"ARS", 2}, {"AUD", 2}, {"AWG", 2},
-    {"AZN", 2}, {"BAM", 2}, {"BBD", 2}, {"BDT", 2}, {"BHD", 3}, {"BIF", 0}, {"BMD", 2}, {"BND", 2},
-    {"BOB", 2}, {"BRL", 2}, {"BSD", 2}, {"BTN", 2}, {"BWP", 2}, {"BYN", 2}, {"BZD", 2}, {"CAD", 2},
-    {"CDF", 2}, {"CHF", 2}, {"CLP", 0}, {"CNY", 2}, {"COP", 2}, {"CRC", 2}, {"CUP", 2}, {"CVE", 2},
-    {"CZK", 2}, {"DJF", 0}, {"DKK", 2}, {"DOP", 2}, {"DZD", 2}, {"EGP", 2}, {"ERN", 2}, {"ETB", 2},
-    {"EUR", 2}, {"FJD", 2}, {"FKP", 2}, {"GBP", 2}, {"GEL", 2}, {"GHS", 2}, {"GIP", 2}, {"GMD", 2},
-    {"GNF", 0}, {"GTQ", 2}, {"GYD", 2}, {"HKD", 2}, {"HNL", 2}, {"HTG", 2}, {"HUF", 2}, {"IDR", 2},
-    {"ILS", 2}, {"INR", 2}, {"IQD", 3}, {"IRR", 2}, {"ISK", 0}, {"JMD", 2}, {"JOD", 3}, {"JPY", 0},
-    {"KES", 2}, {"KGS", 2}, {"KHR", 2}, {"KMF", 0}, {"KPW", 2}, {"KRW", 0}, {"KWD", 3}, {"KYD", 2},
-    {"KZT", 2}, {"LAK", 2}, {"LBP", 2}, {"LKR", 2}, {"LRD", 2}, {"LSL", 2}, {"LYD", 3}, {"MAD", 2},
-    {"MDL", 2}, {"MGA", 2}, {"MKD", 2}, {"MMK", 2}, {"MNT", 2}, {"MOP", 2}, {"MRU", 2}, {"MUR", 2},
-    {"MVR", 2}, {"MWK", 2}, {"MXN", 2}, {"MYR", 2}, {"MZN", 2}, {"NAD", 2}, {"NGN", 2}, {"NIO", 2},
-    {"NOK", 2}, {"NPR", 2}, {"NZD", 2}, {"OMR", 3}, {"PAB", 2}, {"PEN", 2}, {"PGK", 2}, {"PHP", 2},
-    {"PKR", 2}, {"PLN", 2}, {"PYG", 0}, {"QAR", 2}, {"RON", 2}, {"RSD", 2}, {"RUB", 2}, {"RWF", 0},
-    {"SAR", 2}, {"SBD", 2}, {"SCR", 2}, {"SDG", 2}, {"SEK", 2}, {"SGD", 2}, {"SHP", 2}, {"SLE", 2},
-    {"SOS", 2}, {"SRD", 2}, {"SSP", 2}, {"STN", 2}, {"SVC", 2}, {"SYP", 2}, {"SZL", 2}, {"THB", 2},
-    {"TJS", 2}, {"TMT", 2}, {"TND", 3}, {"TOP", 2}, {"TRY", 2}, {"TTD", 2}, {"TWD", 2}, {"TZS", 2},
-    {"UAH", 2}, {"UGX", 0}, {"USD", 2}, {"UYU", 2}, {"UZS", 2}, {"VED", 2}, {"VES", 2}, {"VND", 0},
-    {"VUV", 0}, {"WST", 2}, {"XAF", 0}, {"XCD", 2}, {"XCG", 2}, {"XOF", 0}, {"XPF", 0}, {"YER", 2},
-    {"ZAR", 2}, {"ZMW", 2}, {"ZWG", 2},
+    {"AED", 2, 400}, {"AFN", 2, 8000}, {"ALL", 2, 10000}, {"AMD", 2, 45000}, {"AOA", 2, 100000},
+    {"ARS", 2, 160000}, {"AUD", 2, 180}, {"AWG", 2, 200}, {"AZN", 2, 200}, {"BAM", 2, 200},
+    {"BBD", 2, 200}, {"BDT", 2, 14000}, {"BHD", 3, 400}, {"BIF", 0, 3500}, {"BMD", 2, 100},
+    {"BND", 2, 150}, {"BOB", 2, 800}, {"BRL", 2, 600}, {"BSD", 2, 100}, {"BTN", 2, 10000},
+    {"BWP", 2, 1600}, {"BYN", 2, 400}, {"BZD", 2, 200}, {"CAD", 2, 160}, {"CDF", 2, 300000},
+    {"CHF", 2, 100}, {"CLP", 0, 1000}, {"CNY", 2, 800}, {"COP", 2, 450000}, {"CRC", 2, 60000},
+    {"CUP", 2, 3000}, {"CVE", 2, 11000}, {"CZK", 2, 2500}, {"DJF", 0, 200}, {"DKK", 2, 750},
+    {"DOP", 2, 7000}, {"DZD", 2, 15000}, {"EGP", 2, 5500}, {"ERN", 2, 1700}, {"ETB", 2, 17000},
+    {"EUR", 2, 100}, {"FJD", 2, 250}, {"FKP", 2, 100}, {"GBP", 2, 100}, {"GEL", 2, 300},
+    {"GHS", 2, 1300}, {"GIP", 2, 100}, {"GMD", 2, 8500}, {"GNF", 0, 10000}, {"GTQ", 2, 900},
+    {"GYD", 2, 24000}, {"HKD", 2, 900}, {"HNL", 2, 3000}, {"HTG", 2, 15000}, {"HUF", 2, 40000},
+    {"IDR", 2, 1900000}, {"ILS", 2, 400}, {"INR", 2, 10000}, {"IQD", 3, 1500000},
+    {"IRR", 2, 100000000}, {"ISK", 0, 150}, {"JMD", 2, 18000}, {"JOD", 3, 800}, {"JPY", 0, 180},
+    {"KES", 2, 15000}, {"KGS", 2, 10000}, {"KHR", 2, 450000}, {"KMF", 0, 500}, {"KPW", 2, 100000},
+    {"KRW", 0, 1600}, {"KWD", 3, 350}, {"KYD", 2, 100}, {"KZT", 2, 60000}, {"LAK", 2, 2500000},
+    {"LBP", 2, 10000000}, {"LKR", 2, 35000}, {"LRD", 2, 20000}, {"LSL", 2, 2000}, {"LYD", 3, 6000},
+    {"MAD", 2, 1000}, {"MDL", 2, 2000}, {"MGA", 2, 500000}, {"MKD", 2, 6000}, {"MMK", 2, 250000},
+    {"MNT", 2, 400000}, {"MOP", 2, 900}, {"MRU", 2, 4500}, {"MUR", 2, 5000}, {"MVR", 2, 1800},
+    {"MWK", 2, 200000}, {"MXN", 2, 2000}, {"MYR", 2, 500}, {"MZN", 2, 7500}, {"NAD", 2, 2000},
+    {"NGN", 2, 170000}, {"NIO", 2, 4000}, {"NOK", 2, 1200}, {"NPR", 2, 16000}, {"NZD", 2, 200},
+    {"OMR", 3, 450}, {"PAB", 2, 100}, {"PEN", 2, 400}, {"PGK", 2, 500}, {"PHP", 2, 6500},
+    {"PKR", 2, 33000}, {"PLN", 2, 400}, {"PYG", 0, 8000}, {"QAR", 2, 400}, {"RON", 2, 500},
+    {"RSD", 2, 12000}, {"RUB", 2, 9000}, {"RWF", 0, 1700}, {"SAR", 2, 400}, {"SBD", 2, 1000},
+    {"SCR", 2, 1600}, {"SDG", 2, 70000}, {"SEK", 2, 1100}, {"SGD", 2, 150}, {"SHP", 2, 100},
+    {"SLE", 2, 2700}, {"SOS", 2, 65000}, {"SRD", 2, 4500}, {"SSP", 2, 500000}, {"STN", 2, 2500},
+    {"SVC", 2, 1000}, {"SYP", 2, 13000}, {"SZL", 2, 2000}, {"THB", 2, 3800}, {"TJS", 2, 1100},
+    {"TMT", 2, 400}, {"TND", 3, 3400}, {"TOP", 2, 280}, {"TRY", 2, 5000}, {"TTD", 2, 800},
+    {"TWD", 2, 3600}, {"TZS", 2, 300000}, {"UAH", 2, 5000}, {"UGX", 0, 4000}, {"USD", 2, 100},
+    {"UYU", 2, 4500}, {"UZS", 2, 1400000}, {"VED", 2, 30000}, {"VES", 2, 30000}, {"VND", 0, 30000},
+    {"VUV", 0, 140}, {"WST", 2, 300}, {"XAF", 0, 650}, {"XCD", 2, 300}, {"XCG", 2, 200},
+    {"XOF", 0, 650}, {"XPF", 0, 120}, {"YER", 2, 28000}, {"ZAR", 2, 2000}, {"ZMW", 2, 2700},
+    {"ZWG", 2, 3000},
 };
 // clang-format on
 static_assert(std::is_sorted(std::begin(currencies), std::end(currencies),
                              [](auto a, auto b) { return a.code < b.code; }));
 
 // Move a withdrawn currency here instead of deleting it: stored amounts must stay readable.
-constexpr currency_row withdrawn_currencies[] = {{"ANG", 2}, {"BGN", 2}, {"ZWL", 2}};
+constexpr currency_row withdrawn_currencies[] = {
+    {"ANG", 2, 200}, {"BGN", 2, 200}, {"ZWL", 2, 1000000}};
 
 const currency_row* find_currency(std::string_view code) {
   const auto before = [](const currency_row& a, std::string_view b) { return a.code < b; };
@@ -76,6 +91,17 @@ std::string currency::text() const {
 int currency::decimal_places() const {
   const auto* row = find_stored_currency({code_.data(), code_.size()});
   return row == nullptr ? 0 : row->exponent;
+}
+
+std::int64_t rough_worth(const money& value, currency in) {
+  const auto per_euro = [](currency unit) {
+    const auto* row = find_stored_currency(unit.text());
+    return static_cast<double>(row == nullptr ? 100 : row->per_euro);
+  };
+  if (value.currency == in) return value.amount;
+  const auto worth = static_cast<double>(value.amount) * per_euro(in) / per_euro(value.currency);
+  constexpr auto most = static_cast<double>(money_amount_max);
+  return std::llround(std::clamp(worth, -most, most));
 }
 
 std::optional<money> add(const money& a, const money& b) {

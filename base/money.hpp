@@ -21,6 +21,7 @@ class currency {
   static std::optional<currency> from_text(std::string_view code);
   /// Like from_text(), but also accepts withdrawn currencies, which stored data may contain.
   static std::optional<currency> from_stored_text(std::string_view code);
+  static currency euro() { return currency{{'E', 'U', 'R'}}; }
   std::string text() const;
   int decimal_places() const;  ///< number of decimal places: EUR 2, JPY 0, KWD 3
   friend auto operator<=>(const currency&, const currency&) = default;
@@ -41,6 +42,11 @@ RESALEHUB_DESCRIBE(money, amount, currency)
 
 /// Largest amount that a request may contain, in minor units.
 inline constexpr std::int64_t money_amount_max = 1'000'000'000'000;
+
+/// Returns about what `value` is worth in minor units of `in`, at most `money_amount_max`. The
+/// rates are fixed and rounded, so it serves to compare amounts with a limit, and never to charge
+/// one.
+std::int64_t rough_worth(const money& value, currency in);
 
 /// Adds two amounts. Returns nothing if the currencies differ or the sum overflows. A
 /// default-constructed `money` can be added to any currency.

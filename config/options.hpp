@@ -25,12 +25,13 @@ struct options {
       "development",
       {"development", "staging", "production"},
       "Selects a table [stages.NAME] of the configuration file. Staging logs unsafe settings; "
-      "production refuses to start with them."};
+      "production refuses to start with them, as every stage does with live payments."};
   option<std::vector<std::string>> allow_unsafe{
       all,
       "allow_unsafe",
       {},
-      "Names of unsafe settings that staging and production accept, such as plain_http."};
+      "Names of unsafe settings that the node accepts in staging, in production and with live "
+      "payments, such as plain_http."};
   option<std::string> node_name{
       all, "node.name", "n1",
       "Name of this node in its cluster; the common name in its certificate."};
@@ -198,8 +199,9 @@ struct options {
       all, "admin.port", 9080, {0, 65'535}, "Port of the admin listener. 0 picks a free port."};
   option<std::string> admin_token{
       all, "admin.token", "",
-      "Bearer token that every request to the admin listener must send. Required unless "
-      "admin.address is a loopback address."};
+      "Bearer token that every request to the admin listener must send. If it is empty, a node "
+      "with live payments creates the file admin-token in data_dir; any other node needs a "
+      "loopback address as admin.address."};
   option<std::string> admin_certificate{
       all, "admin.certificate", "",
       "PEM file with the certificate chain of the admin listener. Empty: plain HTTP without TLS."};
@@ -214,8 +216,9 @@ struct options {
       "Whether one operator or administrator can refund, decide disputes and change payouts alone. "
       "If not, this always takes two members of staff."};
   option<bool> safeguards_enabled{
-      all, "safeguards.enabled", false,
-      "Whether the safeguards against cheating apply, until the owner has saved their own choice."};
+      all, "safeguards.enabled", true,
+      "The default of the owner's switch for the safeguards. False lifts their limits, for load "
+      "tests and imports. It does not count in a market with real money."};
   option<bool> admin_faults{
       all, "admin.faults", false,
       "Whether operators can kill actors, drop or delay commands, slow down disks and cut links "
@@ -431,8 +434,7 @@ struct options {
       "limits.rooms_per_h",
       5,
       {1, no_limit},
-      "Chat rooms that one user may open in an hour. Further ones are refused with 429. The "
-      "safeguards replace it with a daily limit."};
+      "Support tickets that one user may open in an hour. Further ones are refused with 429."};
   option<std::int64_t> limits_callers_tracked{
       all,
       "limits.callers_tracked",
@@ -936,8 +938,8 @@ struct options {
       "orders.hold_until_completed",
       "auto",
       {"auto", "true", "false"},
-      "Holds an earning until the return period has ended or the buyer has given it up. auto: in a "
-      "market that was created with data format 7 or later."};
+      "Holds an earning until the return period has ended or the buyer has given it up. False "
+      "counts only while the safeguard payout_checks is off, and auto means true."};
   option<milliseconds> disputes_response_ms{
       all,
       "disputes.response_ms",
@@ -990,16 +992,17 @@ struct options {
   option<milliseconds> payouts_first_sales_hold_ms{
       all,
       "payouts.first_sales_hold_ms",
-      0,
+      1'209'600'000,
       {0, 31'536'000'000},
-      "How much longer the earnings of those sales are held. Later sales do not overtake them."};
+      "How much longer the earnings of those sales are held. Later sales do not overtake them. A "
+      "trial holds them only if this option is set."};
   option<std::string> payouts_needs_verified_email{
       all,
       "payouts.needs_verified_email",
       "auto",
       {"auto", "true", "false"},
-      "Sellers must verify their e-mail address before they set up payouts. auto: in the stage "
-      "production of a market that was created with data format 7 or later."};
+      "Sellers must verify their e-mail address before they set up payouts in a trial, as they "
+      "always must with live payments. auto: in the stage production."};
   option<std::int64_t> ads_bid_min{
       all,
       "ads.bid_min",

@@ -44,7 +44,9 @@ bool is_switched_on(const std::string& choice, bool automatically) {
 }
 
 std::optional<balance::first_sales_hold> first_sales_hold_of(const options& set) {
-  if (set.payouts_first_sales_hold_ms->count() == 0) return std::nullopt;
+  const auto& hold = set.payouts_first_sales_hold_ms;
+  if (hold->count() == 0 || (!has_live_payments(set) && !is_set_by_operator(hold)))
+    return std::nullopt;
   return balance::first_sales_hold{.count = static_cast<std::uint32_t>(*set.payouts_first_sales),
                                    .hold_ms = *set.payouts_first_sales_hold_ms};
 }
@@ -117,15 +119,15 @@ gateway_options gateway_options_of(const options& set, bool is_new_market) {
                       .receive_ms = *set.orders_receive_ms,
                       .return_ms = *set.orders_return_ms,
                       .hold_ms = *set.orders_hold_ms,
-                      .holds_until_completed =
-                          is_switched_on(*set.orders_hold_until_completed, is_new_market),
+                      .holds_until_completed = *set.orders_hold_until_completed != "false",
                       .first_sales = first_sales_hold_of(set)},
       .dispute_terms = {.response_ms = *set.disputes_response_ms,
                         .review_ms = *set.disputes_review_ms,
                         .appeal_ms = *set.disputes_appeal_ms,
                         .limit_ms = *set.disputes_limit_ms},
-      .needs_verified_sellers = is_switched_on(*set.payouts_needs_verified_email,
-                                               is_new_market && *set.stage == "production"),
+      .needs_verified_sellers =
+          has_live_payments(set) ||
+          is_switched_on(*set.payouts_needs_verified_email, *set.stage == "production"),
       .messages = std::make_shared<const message_renderer>(*message_renderer::from_options(set)),
       .rates = rate_rules_from_options(set),
       .drivers = [sandbox]() -> const service_drivers& { return sandbox; },

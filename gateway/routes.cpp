@@ -28,7 +28,7 @@ void complete_routes(api_resource& group) {
     if (row.responses.empty()) row.responses = {{.status = 204}};
     if (row.needs_fresh_proof) row.is_owner_only = true;
     if (row.is_for_staff() && row.responses.front().media_type.starts_with("text/"))
-      row.needs_proof_with_safeguards = true;
+      row.needs_proof_from_staff = true;
     if (row.caller == access::anonymous || row.is_for_staff() || row.is_owner_only) row.scope = {};
     else if (row.scope.empty()) row.scope = group.scope;
     if (row.is_for_staff() || row.served_on == listener::admin) row.open_to = circle::everybody;

@@ -147,7 +147,6 @@ decision<event> follow_up(draft d) {
     is_reportable |= one.is_reportable;
     is_near |= one.year >= this_year;
   }
-  const bool may_hold = !has_data(s) || market::safeguards_in(d.ctx) != nullptr;
   const auto next_step_at = [&] {
     return s.next_step_at + d.ctx.time_lost_since(s.next_step_at - step_interval);
   };
@@ -159,7 +158,7 @@ decision<event> follow_up(draft d) {
     d.add(requested{now + step_interval});
   } else if (s.phase == phase::requested && now >= next_step_at()) {
     if (s.reminders < reminders_needed) d.add(reminded{now + step_interval});
-    else if (is_reportable && may_hold) start_hold(d);
+    else if (is_reportable) start_hold(d);
   }
   if (s.phase == phase::requested) {
     const auto at =

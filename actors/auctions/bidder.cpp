@@ -48,13 +48,11 @@ entry_set set_entry(const state& s, const listing_id& listing, const context& ct
 result<decision<event>> handle(const state& s, const admit& c, const context& ctx) {
   if (ctx.caller != person_of(ctx)) return entity_not_found();
   auto e = set_entry(s, c.listing, ctx);
-  const auto* guards = market::safeguards_in(ctx);
-  if (guards != nullptr && e.entry.latest && e.entry.latest->outcome == bid_outcome::unpaid &&
-      counts(e.entry, ctx.now))
+  if (e.entry.latest && e.entry.latest->outcome == bid_outcome::unpaid && counts(e.entry, ctx.now))
     return problem{code::forbidden, "you have won this item before and have not paid"}.with(
         "reason", "unpaid_win");
-  std::int64_t limit = auctions_max;
-  if (guards != nullptr) limit = std::min(limit, scale_limit(guards->unpaid_pieces.value, c.trust));
+  const auto limit = std::min<std::int64_t>(
+      auctions_max, scale_limit(market::safeguards_in(ctx).unpaid_pieces.value, c.trust));
   const auto others = std::ranges::count_if(s.entries, [&](const auto& one) {
     return one.first != c.listing && counts(one.second, ctx.now);
   });

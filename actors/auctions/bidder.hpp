@@ -1,6 +1,6 @@
 #pragma once
 /// The auctions in which one person has bid. It lists them for that person, limits their number
-/// while the safeguards are on, and removes the bids after a hindrance. The listings decide on the
+/// and removes the bids after a hindrance. The listings decide on the
 /// bids and report here. It has the slot and the ULID of its account.
 
 #include <map>

@@ -55,7 +55,7 @@ struct priced_parcel {
 };
 
 /// Returns the parcel for the items that have a size, or nothing if one of them has no price.
-/// With the safeguards, there is also none if their known weights exceed every size.
+/// There is also none if their known weights exceed every size.
 std::optional<priced_parcel> price_parcel(const market::active_settings& settings,
                                           delivery_items items, const currency& in,
                                           std::string_view country) {
@@ -92,7 +92,7 @@ std::optional<priced_parcel> price_parcel(const market::active_settings& setting
                                                                    size.weight_g < chosen->weight_g;
     if (is_better) chosen = &size;
   }
-  if (settings.safeguards().on && known_weight_g > chosen->weight_g.value) return std::nullopt;
+  if (known_weight_g > chosen->weight_g.value) return std::nullopt;
   const auto together = market::find_price(*zone, *chosen, in).value_or(money{0, in});
   return priced_parcel{.parcel = {.size = chosen->id.value,
                                   .from = std::string{from},

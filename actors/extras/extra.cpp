@@ -166,12 +166,12 @@ void end_lease(draft& d, bool is_declined) {
   quota::end_lease end{.declines = is_declined ? 1 : 0};
   if (d.s.payment.is_debit && d.s.phase != phase::failed) end.debit = d.s.price.amount;
   d.add_effect(send_to(quota::of_buyer(d.s.benefit.seller_id), end));
-  const auto* guards = market::safeguards_in(d.ctx);
-  if (!is_declined || guards == nullptr) return;
+  if (!is_declined) return;
   d.add_effect(
       send_to(quota::of_network(d.s.limits->network, d.ctx.parts), quota::count_decline{}));
-  d.add_effect(send_to(quota::of_market(d.ctx.parts),
-                       quota::count_decline{.alert_at = guards->declines_per_hour.value}));
+  d.add_effect(send_to(
+      quota::of_market(d.ctx.parts),
+      quota::count_decline{.alert_at = market::safeguards_in(d.ctx).declines_per_hour.value}));
 }
 
 void post_income(draft& d, ledger::reason why, std::int64_t amount) {
@@ -245,11 +245,12 @@ void restore_after_chargeback(draft& d) {
 /// counts the fee of a chargeback that is lost.
 std::int64_t cost_of(const state& s) {
   if (s.payment.is_charged_back && !s.is_refund_due)
-    return s.price.amount + (s.returned == 0 ? balance::estimated_chargeback_fee : 0);
+    return s.price.amount +
+           (s.returned == 0 ? balance::estimated_chargeback_fee(s.price.currency) : 0);
   const bool may_go_back = is_paying(s) || s.phase == phase::granting ||
                            s.end_reason == end_reason::undeliverable ||
                            s.end_reason == end_reason::withdrawn;
-  return may_go_back ? balance::estimated_payment_fee(s.price.amount) : 0;
+  return may_go_back ? balance::estimated_payment_fee(s.price) : 0;
 }
 
 void update_credit(draft& d) {
@@ -257,7 +258,9 @@ void update_credit(draft& d) {
   d.add_effect(send_to(balance::derive_id(d.s.benefit.seller_id),
                        balance::use_credit{.purpose = balance::credit_purpose::extra,
                                            .amount = cost_of(d.s) - *d.s.credit_used,
-                                           .has_arisen = true}));
+                                           .has_arisen = true,
+                                           .currency = balance::currency_of_credit(
+                                               d.s.price.currency, d.ctx.format)}));
   d.add(credit_counted{cost_of(d.s)});
 }
 
@@ -333,8 +336,10 @@ result<decision<event>> handle(const state& s, const buy& c, const context& ctx)
     d.add_effect(
         send_to(balance::derive_id(seller), balance::charge_extra{d.s.price}, earnings_tag));
   } else if (c.limits && c.limits->debits_max) {
-    const balance::use_credit fee{.purpose = balance::credit_purpose::extra,
-                                  .amount = cost_of(d.s)};
+    const balance::use_credit fee{
+        .purpose = balance::credit_purpose::extra,
+        .amount = cost_of(d.s),
+        .currency = balance::currency_of_credit(d.s.price.currency, ctx.format)};
     d.add_effect(send_to(balance::derive_id(seller), fee, credit_tag));
   } else if (c.limits) {
     take_lease(d);

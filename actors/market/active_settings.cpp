@@ -15,16 +15,14 @@ const category_field* resolved_category::find_field(std::string_view id) const {
 }
 
 active_settings::active_settings(market_settings document, std::uint64_t revision,
-                                 bool has_payments, charge_limits limits,
-                                 bool has_safeguards_by_default)
+                                 bool has_payments, charge_limits limits, safeguard_policy policy)
     : document_(std::move(document)),
       revision_(revision),
       has_payments_(has_payments),
       limits_(std::move(limits)),
       palette_(derive_palette(document_.colour.value,
                               document_.accent_colour.value_or(default_accent_colour).value)),
-      safeguards_(
-          document_.safeguards.value_or(safeguard_settings{.on = has_safeguards_by_default})) {
+      policy_(policy) {
   add_categories(document_.categories, {});
 }
 
@@ -119,9 +117,9 @@ std::string_view active_settings::translate(const translated_line& texts,
   return texts.empty() ? std::string_view{} : texts.begin()->second.value;
 }
 
-const safeguard_settings* safeguards_in(const context& ctx) {
-  const bool apply = ctx.settings && ctx.settings->safeguards().on;
-  return apply ? &ctx.settings->safeguards() : nullptr;
+const safeguard_settings& safeguards_in(const context& ctx) {
+  static const auto defaults = safeguards_in_force({}, {}, currency::euro());
+  return ctx.settings ? ctx.settings->safeguards() : defaults;
 }
 
 }  // namespace resalehub::market

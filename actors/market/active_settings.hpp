@@ -39,6 +39,7 @@ struct charge_limits {
   bool is_main_currency_only = false;
   std::vector<money> minimums = {};
   bool is_play_money = false;  ///< the market is in its trial
+  bool is_real_money = false;
 
   /// Returns the least payment in this currency, if the amount is below it.
   std::optional<money> minimum_above(const money& amount) const {
@@ -54,13 +55,14 @@ class active_settings {
   /// options, in a market that has never saved its settings. Without a payment provider, all
   /// categories have the way `contact`, whatever the document says.
   active_settings(market_settings document, std::uint64_t revision, bool has_payments = true,
-                  charge_limits limits = {}, bool has_safeguards_by_default = false);
+                  charge_limits limits = {}, safeguard_policy policy = {});
   active_settings(const active_settings&) = delete;
   active_settings& operator=(const active_settings&) = delete;
 
   const market_settings& document() const { return document_; }
   std::uint64_t revision() const { return revision_; }
   bool has_payments() const { return has_payments_; }
+  bool has_real_money() const { return limits_.is_real_money; }
   const charge_limits& limits() const { return limits_; }
   const market::palette& palette() const { return palette_; }
 
@@ -78,8 +80,10 @@ class active_settings {
   const delivery_table& delivery() const;
 
   const legal_duties& duties() const { return duties_; }
-  /// Returns the document's safeguards, or else those of the option. Rules use `safeguards_in`.
+  /// Returns the values in force. Rules use `safeguards_in`.
   const safeguard_settings& safeguards() const { return safeguards_; }
+
+  safeguard_policy policy_of_safeguards() const { return policy_; }
 
   business_terms terms() const { return document_.terms.value_or(business_terms{}); }
   /// Returns true if sellers get their money without holds, because it is that of a trial.
@@ -115,12 +119,14 @@ class active_settings {
   charge_limits limits_;
   market::palette palette_;
   legal_duties duties_ = document_.duties.value_or(legal_duties{});
-  safeguard_settings safeguards_;
+  safeguard_policy policy_;
+  safeguard_settings safeguards_ =
+      safeguards_in_force(document_.safeguards, policy_, document_.currency);
   std::map<std::string, resolved_category, std::less<>> categories_;
 };
 
-/// Returns the safeguards that a rule applies, or null if they are off.
-const safeguard_settings* safeguards_in(const context& ctx);
+/// Returns the safeguards that a rule applies. Without settings, they are the defaults in euros.
+const safeguard_settings& safeguards_in(const context& ctx);
 
 /// Returns true if `id` is `ancestor` or one of its subcategories.
 constexpr bool is_within_category(std::string_view id, std::string_view ancestor) {

@@ -36,8 +36,7 @@ std::optional<problem> check_ground(const std::optional<ground>& chosen,
 
 std::optional<problem> check_clause(const statement& reasons,
                                     const market::active_settings& settings) {
-  if (!settings.safeguards().on || with_owners_clause(reasons, settings).reference)
-    return std::nullopt;
+  if (with_owners_clause(reasons, settings).reference) return std::nullopt;
   return invalid_field("/reference", code::validation_failed, "must name the clause of the terms");
 }
 

@@ -101,7 +101,7 @@ send report_phase(const restriction_id& id, const user_id& person, phase to,
 std::optional<problem> check_ground(const std::optional<ground>& chosen,
                                     const std::optional<reference_text>& reference);
 
-/// With the safeguards, refuses a statement for which neither its author nor the settings name a
+/// Refuses a statement for which neither its author nor the settings name a
 /// clause of the terms.
 std::optional<problem> check_clause(const statement& reasons,
                                     const market::active_settings& settings);

@@ -1,18 +1,24 @@
 #pragma once
-/// The part of the settings that refuses or holds what releases before 0.4.0 accepted
-/// (docs/rules/safeguards.md). Nothing here applies unless `on` is set. Amounts are minor units,
-/// in whichever currency a deal has. Values, any thread.
+/// The limits and switches against fraud and abuse that every market has
+/// (docs/rules/safeguards.md). Rules and handlers use the values of `active_settings::safeguards`,
+/// and never ask for `on`. Values, any thread.
 
 #include "base/bounded.hpp"
+#include "base/data_format.hpp"
 #include "base/described.hpp"
+#include "base/money.hpp"
+#include "base/type_traits.hpp"
 
 namespace resalehub::market {
 
-//! Limits against fraud and abuse. Amounts are minor units of whichever currency a deal has.
+//! Limits against fraud and abuse. In a deal of another currency, an amount counts at a fixed,
+//! rounded exchange rate.
 struct safeguard_settings {
-  using amount = bounded_integer<0, 1'000'000'000>;
+  using amount = bounded_integer<0, money_amount_max>;
 
-  bool on = false;  //!< If false, no safeguard applies. The other switches default to true.
+  //! False lifts the limits below and turns the switches off, for load tests and imports. A market
+  //! with real money refuses that. Like the other switches, it defaults to true.
+  bool on = true;
   //! The most that the market advances to one person, such as for labels, and separately the most
   //! that it bears in costs, such as of cancellations. Default: 5000.
   amount credit = 5000;
@@ -43,10 +49,32 @@ struct safeguard_settings {
   //! After this many declined payments an hour in the whole market, buyers with several declines of
   //! their own must wait. Default: 50.
   bounded_integer<1, 1'000'000> declines_per_hour = 50;
+  //! The currency of `credit`, `postage_without_fee` and `coupon_budget`, which are minor units.
+  //! Null: an amount that has its default is in euros, and any other in the main currency.
+  since_format<10, resalehub::currency> currency = {};
   static constexpr bool has_defaults = true;
+
+  /// Returns one of the three amounts of the safeguards in force in minor units of `unit`. A lifted
+  /// amount is lifted in every currency.
+  std::int64_t worth_of(amount own, resalehub::currency unit) const {
+    if (own.value == money_amount_max) return own.value;
+    return rough_worth({own.value, currency.value_or(unit)}, unit);
+  }
 };
 RESALEHUB_DESCRIBE(safeguard_settings, on, credit, postage_without_fee, coupon_budget,
                    payout_checks, bundle_recount, staff_second_factor, reserved_names, spam_holds,
-                   mixed_pages, contacts_per_day, unpaid_pieces, forms_per_hour, declines_per_hour)
+                   mixed_pages, contacts_per_day, unpaid_pieces, forms_per_hour, declines_per_hour,
+                   currency)
+
+/// What decides about the safeguards besides the owner's document.
+struct safeguard_policy {
+  bool is_on_by_default = true;  ///< for a document without safeguards
+  bool is_required = false;      ///< they are on whatever the document says
+  bool operator==(const safeguard_policy&) const = default;
+};
+
+/// Returns the values that apply, with all amounts in the main currency.
+safeguard_settings safeguards_in_force(const std::optional<safeguard_settings>& chosen,
+                                       safeguard_policy policy, currency main);
 
 }  // namespace resalehub::market

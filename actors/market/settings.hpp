@@ -225,8 +225,10 @@ struct own_page {
   //! If true, `text` is Markdown. Otherwise it is plain, and a line that starts with "# " is a
   //! heading.
   since_format<8, bool> markdown = {};
+  //! If true, everybody can read the page even while only members may look at the market.
+  since_format<10, bool> is_public = {};
 };
-RESALEHUB_DESCRIBE(own_page, id, title, text, markdown)
+RESALEHUB_DESCRIBE(own_page, id, title, text, markdown, is_public)
 
 struct footer_link {
   translated_line title;  //!< The label by language code.
@@ -285,7 +287,7 @@ struct market_settings {
   //! Parcel sizes and postage. Null: the table of the preset `general`.
   std::optional<delivery_table> delivery = {};
   std::optional<legal_duties> duties = {};  //!< The legal features. Null: all are off.
-  //! Null: the operator's option `safeguards.enabled` turns them on, with their defaults.
+  //! Null: the defaults, unless the operator's option `safeguards.enabled` is false.
   since_format<8, safeguard_settings> safeguards = {};
   since_format<8, announced_fees> next_fees = {};  //!< The announced change of `fees`, or null.
   since_format<8, extras_settings> extras = {};    //!< The extras for sellers. Null: off.

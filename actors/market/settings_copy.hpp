@@ -14,9 +14,9 @@ namespace resalehub::market {
 class settings_copy final : public settings_source {
  public:
   explicit settings_copy(market_settings defaults, bool has_payments = true,
-                         bool has_safeguards = false)
+                         safeguard_policy policy = {})
       : defaults_(std::make_shared<const active_settings>(std::move(defaults), 0, has_payments,
-                                                          charge_limits{}, has_safeguards)),
+                                                          charge_limits{}, policy)),
         latest_(defaults_) {}
 
   settings_pointer current() const override { return latest_.load(); }
@@ -30,21 +30,28 @@ class settings_copy final : public settings_source {
   void install(const market_settings& document, std::uint64_t revision) {
     auto seen = current();
     while (revision > seen->revision())
-      if (replace(seen, document, revision, seen->limits())) return;
+      if (replace(seen, document, revision, seen->limits(), seen->policy_of_safeguards())) return;
   }
 
   void set_charge_limits(const charge_limits& limits) {
     auto seen = current();
-    while (!replace(seen, seen->document(), seen->revision(), limits)) {
+    while (
+        !replace(seen, seen->document(), seen->revision(), limits, seen->policy_of_safeguards())) {
     }
+  }
+
+  void set_safeguard_policy(safeguard_policy policy) {
+    auto seen = current();
+    while (seen->policy_of_safeguards() != policy)
+      if (replace(seen, seen->document(), seen->revision(), seen->limits(), policy)) return;
   }
 
  private:
   /// Returns false, and updates `seen`, if another thread has replaced the settings first.
   bool replace(settings_pointer& seen, const market_settings& document, std::uint64_t revision,
-               const charge_limits& limits) {
+               const charge_limits& limits, safeguard_policy policy) {
     const auto next = std::make_shared<const active_settings>(
-        document, revision, defaults_->has_payments(), limits, defaults_->safeguards().on);
+        document, revision, defaults_->has_payments(), limits, policy);
     return latest_.compare_exchange_strong(seen, next);
   }
 

@@ -6,6 +6,7 @@
 #include "actors/accounting/tax_record.hpp"
 #include "actors/accounts/quota.hpp"
 #include "actors/accounts/staff_alert.hpp"
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -173,25 +174,29 @@ std::int64_t debt_of(const state& s, currency unit) {
 /// Returns true if a debt in another currency holds the payouts in `unit`. Advertising does not: a
 /// seller pays for it in the market's currency, and may never sell in that.
 bool waits_for_debt(const state& s, currency unit, const context& ctx) {
-  const auto* guards = market::safeguards_in(ctx);
-  return guards != nullptr && guards->payout_checks &&
+  return market::safeguards_in(ctx).payout_checks &&
          std::ranges::any_of(s.currencies, [&](const currency_balance& one) {
            return one.currency != unit && debt_of(s, one.currency) > one.advertising;
          });
 }
 
+/// The credit is counted in this currency.
+currency main_currency(const context& ctx) { return market::safeguards_in(ctx).currency.value(); }
+
 /// Pending earnings do not count against a debt here, because a refund can take them away.
-std::int64_t advances_of(const state& s) {
-  auto used = s.credit ? s.credit->reserved : 0;
-  for (const auto& one : s.currencies) used += std::max<std::int64_t>(-one.sums.available, 0);
+std::int64_t advances_of(const state& s, currency main) {
+  auto used = s.credit ? reserved_worth(*s.credit, main) : 0;
+  for (const auto& one : s.currencies)
+    used += rough_worth({std::max<std::int64_t>(-one.sums.available, 0), one.currency}, main);
   return used;
 }
 
-used_credit used_credit_of(const state& s, instant now) {
-  used_credit used{.advances = advances_of(s)};
-  if (s.credit && now < s.credit->cancellations_until) used.costs = s.credit->cancellations;
-  for (const auto& one : s.costs.value_or(std::vector<counted_cost>{})) {
-    if (one.counts_until <= now) continue;
+used_credit used_credit_of(const state& s, const context& ctx) {
+  const auto main = main_currency(ctx);
+  used_credit used{.advances = advances_of(s, main)};
+  if (s.credit && ctx.now < s.credit->cancellations_until) used.costs = s.credit->cancellations;
+  for (const auto& one : costs_in(s.costs.value_or(std::vector<counted_cost>{}), main)) {
+    if (one.counts_until <= ctx.now) continue;
     used.costs += one.amount;
     if (one.amount > 0) used.counted_costs.push_back(one);
   }
@@ -200,16 +205,16 @@ used_credit used_credit_of(const state& s, instant now) {
 }
 
 bool has_credit_for(const state& s, const use_credit& c, const context& ctx) {
-  const auto* guards = market::safeguards_in(ctx);
-  if (guards == nullptr || c.amount < 0 || c.has_arisen || has_bug(bug::labels_on_credit))
-    return true;
-  const auto limit = guards->credit.value;
-  const auto used = is_advance(c.purpose) ? advances_of(s) : used_credit_of(s, ctx.now).costs;
+  if (c.amount < 0 || c.has_arisen || has_bug(bug::labels_on_credit)) return true;
+  const auto limit = market::safeguards_in(ctx).credit.value;
+  const auto main = main_currency(ctx);
+  const auto used = is_advance(c.purpose) ? advances_of(s, main) : used_credit_of(s, ctx).costs;
   if (c.purpose == credit_purpose::cancellation || c.purpose == credit_purpose::extra)
     return used < limit;
   if (used == 0 && limit > 0 && c.amount <= c.label_price) return true;
   const bool is_label = c.purpose == credit_purpose::label;
-  return used + (is_label ? std::max(c.amount, c.label_price) : c.amount) <= limit;
+  const auto needed = is_label ? std::max(c.amount, c.label_price) : c.amount;
+  return used + rough_worth({needed, c.currency.value_or(main)}, main) <= limit;
 }
 
 bool are_payouts_stopped(const state& s) {
@@ -366,8 +371,8 @@ result<decision<event>> handle(const state& s, const confirm_payout& c, const co
 /// The buyer's quota admits each payment, so it gets a copy of the limits that chargebacks cause.
 decision<event> with_payment_limits(state s, decision<event> d, const context& ctx) {
   for (const auto& e : d.events) balance::apply(s, e);
-  const auto costs = s.costs.value_or(std::vector<counted_cost>{});
-  const auto limit = ctx.settings ? ctx.settings->safeguards().credit.value : INT64_MAX;
+  const auto costs = costs_in(s.costs.value_or(std::vector<counted_cost>{}), main_currency(ctx));
+  const auto limit = market::safeguards_in(ctx).credit.value;
   d.effects.emplace_back(
       send_to(quota::of_buyer(seller_of(ctx.self)),
               quota::chargeback_limits{.number = s.version,
@@ -382,26 +387,27 @@ result<decision<event>> handle(const state& s, const use_credit& c, const contex
                    is_advance(c.purpose) ? "debts or open labels have used up the credit"
                                          : "the costs of the last 90 days have used up the credit"};
   if (c.amount == 0) return decision<event>{};
-  auto use = s.credit.value_or(credit_use{});
   if (is_advance(c.purpose)) {
-    use.reserved += c.amount;
+    auto use = s.credit.value_or(credit_use{});
+    reserve(use, c.amount, c.currency);
     return decision<event>{.events = {use}};
   }
   decision<event> d{.events = {counted_cost{.source_id = ctx.caller,
                                             .purpose = c.purpose,
                                             .amount = c.amount,
-                                            .counts_until = ctx.now + cost_memory}}};
+                                            .counts_until = ctx.now + cost_memory,
+                                            .currency = c.currency}}};
   if (c.purpose != credit_purpose::chargeback) return d;
   if (c.amount > 0) d.effects.emplace_back(user::find_staff(user::alert_topic::chargeback_lost));
   return with_payment_limits(s, std::move(d), ctx);
 }
 
 result<decision<event>> handle(const state& s, const forgive_costs&, const context& ctx) {
-  if (used_credit_of(s, ctx.now).costs == 0) return decision<event>{.reply = empty_reply()};
+  if (used_credit_of(s, ctx).costs == 0) return decision<event>{.reply = empty_reply()};
   return with_payment_limits(s, {.events = {costs_forgiven{}}, .reply = empty_reply()}, ctx);
 }
 
-result<decision<event>> handle(const state&, const receive_answer& staff, const context& ctx) {
+decision<event> alert_of_lost_chargeback(const receive_answer& staff, const context& ctx) {
   decision<event> d;
   user::alert_staff(
       staff,
@@ -534,7 +540,7 @@ result<decision<event>> handle(const state& s, const charge_postage& c, const co
   auto d = add_to_next_payout(s, c.shipment, e, change, ctx);
   d.reply = empty_reply();
   if (auto use = s.credit; use && c.released_credit) {
-    use->reserved -= *c.released_credit;
+    reserve(*use, -*c.released_credit, currency_of_credit(c.cost.currency, ctx.format));
     d.events.emplace_back(*use);
   }
   return with_debt_row(s, change.currency, std::move(d), ctx);
@@ -556,9 +562,10 @@ result<decision<event>> handle(state s, const charge_advertising& c, const conte
   auto funds = one.sums.pending + one.sums.available - c.cost.amount;
   const auto on_credit =
       c.cost.amount - std::clamp<std::int64_t>(one.sums.available, 0, c.cost.amount);
-  if (const auto* guards = market::safeguards_in(ctx);
-      guards != nullptr && one.sums.available <= c.cost.amount &&
-      advances_of(s) + on_credit >= guards->credit.value)
+  if (const auto main = main_currency(ctx);
+      one.sums.available <= c.cost.amount &&
+      advances_of(s, main) + rough_worth({on_credit, c.cost.currency}, main) >=
+          market::safeguards_in(ctx).credit.value)
     funds = no_funds;
   decision<event> d{.reply = {.content = reply_value{funds}}};
   if (c.cost.amount == 0) return d;
@@ -624,7 +631,22 @@ result<decision<event>> start_payouts(const state& s, bool ignores_minimum, cons
                      : with_schedule(s, std::move(d), ctx);
 }
 
+constexpr std::string_view verified_email_tag = "verified_email";
+
+/// Real money goes only to a seller with a verified address. The onboarding checks that, too, but a
+/// payout account may be older than that check.
 result<decision<event>> handle(const state& s, const pay_out&, const context& ctx) {
+  if (!ctx.settings || !ctx.settings->has_real_money() || !has_format<10>(ctx.format))
+    return start_payouts(s, false, ctx);
+  return decision<event>{.effects = {send_to(seller_of(ctx.self), user::check_verified_email{},
+                                             std::string{verified_email_tag})},
+                         .reply = empty_reply()};
+}
+result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
+  if (c.tag != verified_email_tag) return alert_of_lost_chargeback(c, ctx);
+  // A deleted account answers with not_found, and still gets its money.
+  if (c.refused && c.refused->code == code::not_verified)
+    return with_new_schedule(s, {.reply = empty_reply()}, ctx);
   return start_payouts(s, false, ctx);
 }
 result<decision<event>> handle(const state& s, const erase_person& c, const context& ctx) {
@@ -705,7 +727,7 @@ static payout_plan make_plan(const state& s, const plan_payout& q, const context
 
 result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (ctx.caller != seller_of(ctx.self) && !ctx.is_from(sent_by::staff)) return entity_not_found();
-  if (std::holds_alternative<read_credit>(q)) return reply_value{used_credit_of(s, ctx.now)};
+  if (std::holds_alternative<read_credit>(q)) return reply_value{used_credit_of(s, ctx)};
   if (std::holds_alternative<read_openings>(q))
     return reply_value{s.openings.value_or(statement_openings{})};
   if (std::holds_alternative<read_sales>(q))

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/accounts/quota.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/push_types.hpp"
 #include "actors/entity/row_key.hpp"
@@ -119,9 +120,10 @@ std::vector<order::report_payment> make_order_reports(const state& s) {
 }
 
 /// Returns the market's loss by lost chargebacks: the fee, and money that the buyer has got twice.
-std::int64_t cost_of_chargebacks(const ledger::payment_totals& totals) {
+std::int64_t cost_of_chargebacks(const state& s) {
+  const auto totals = totals_of(s);
   if (totals.charged_back == 0) return 0;
-  return balance::estimated_chargeback_fee +
+  return balance::estimated_chargeback_fee(s.details.amount.currency) +
          std::max<std::int64_t>(totals.refunded + totals.charged_back - totals.captured, 0);
 }
 
@@ -469,6 +471,26 @@ void flow::end_fraud_warning() {
   decision_.effects.emplace_back(cancel_timer{fraud_warning_timer});
 }
 
+void flow::stop_warned_buyer() {
+  if (current_.fraud_warning != warning_phase::open || current_.stops_buyer_until ||
+      current_.details.buyer.is_none() || !has_format<10>(ctx_.format))
+    return;
+  const instant until = ctx_.now + fraud_warning_duration;
+  add_event(buyer_stop_changed{until});
+  decision_.effects.emplace_back(
+      send_to(quota::of_buyer(current_.details.buyer),
+              quota::purchase_stop{.payment = current_.id, .until = until}));
+}
+
+void flow::lift_buyer_stop() {
+  if (!current_.stops_buyer_until) return;
+  const quota::purchase_stop lifted{.payment = current_.id,
+                                    .until = *current_.stops_buyer_until,
+                                    .is_lifted = true};
+  decision_.effects.emplace_back(send_to(quota::of_buyer(current_.details.buyer), lifted));
+  add_event(buyer_stop_changed{});
+}
+
 /// The buyer has got these amounts in another way, and must not get them again as refunds.
 void flow::replace_waiting_refunds(const std::vector<share>& parts) {
   for (auto [order, left] : parts) {
@@ -519,6 +541,7 @@ decision<event> flow::finish(reply response) {
   decision_.reply = std::move(response);
   if (!current_.refunds.empty() || !current_.chargebacks.empty() || current_.fraud_warning) {
     submit_refunds();
+    stop_warned_buyer();
     update_inquiry();
     report_to_orders();
   }
@@ -561,14 +584,15 @@ void flow::count_decline() {
 
 void flow::count_chargebacks() {
   if (current_.chargebacks.empty() || current_.details.buyer.is_none()) return;
-  const auto change =
-      cost_of_chargebacks(totals_of(current_)) - cost_of_chargebacks(totals_of(before_));
+  const auto change = cost_of_chargebacks(current_) - cost_of_chargebacks(before_);
   if (change != 0)
     decision_.effects.emplace_back(
         send_to(balance::derive_id(current_.details.buyer),
                 balance::use_credit{.purpose = balance::credit_purpose::chargeback,
                                     .amount = change,
-                                    .has_arisen = true}));
+                                    .has_arisen = true,
+                                    .currency = balance::currency_of_credit(
+                                        current_.details.amount.currency, ctx_.format)}));
 }
 
 void flow::report_to_orders() {

@@ -37,6 +37,7 @@ void apply_event(state& s, const closed&) {
   s.account_ref.clear();
   s.requirements.clear();
   s.minimum.reset();
+  s.awaits_confirmation.reset();
   ++s.reads;
 }
 void apply_event(state& s, const minimum_changed& e) { s.minimum = e.minimum; }
@@ -44,6 +45,8 @@ void apply_event(state& s, const bank_added& e) { s.banks.push_back(e.bank); }
 void apply_event(state& s, const standing_notice& e) { s.standing = e; }
 void apply_event(state& s, const bank_refused& e) { s.refusal = e; }
 void apply_event(state& s, const refusal_ended&) { s.refusal.reset(); }
+void apply_event(state& s, const confirmation_requested&) { s.awaits_confirmation = true; }
+void apply_event(state& s, const details_confirmed&) { s.awaits_confirmation.reset(); }
 
 }  // namespace
 
@@ -78,6 +81,17 @@ constexpr std::size_t waiting_requests_max = 16;
 constexpr milliseconds onboarding_time = std::chrono::hours{1};
 constexpr milliseconds new_bank_hold = std::chrono::days{1};
 
+/// The phase is the provider's verdict. The status also counts the seller's missing confirmation.
+phase status_of(const state& s) {
+  return s.phase == phase::active && s.awaits_confirmation ? phase::restricted : s.phase;
+}
+
+std::vector<std::string> requirements_of(const state& s) {
+  auto all = s.requirements;
+  if (s.awaits_confirmation) all.emplace_back(confirmation_requirement);
+  return all;
+}
+
 std::string onboarding_step(const state& s) {
   return (s.account_ref.empty() ? "create/" : "link/") + std::to_string(s.onboardings);
 }
@@ -105,7 +119,7 @@ send report_to_balance(const state& s) {
   return send_to(
       balance::derive_id(s.seller),
       balance::set_destination{{.account_version = s.version,
-                                .account_ref = s.phase == phase::active ? s.account_ref : "",
+                                .account_ref = status_of(s) == phase::active ? s.account_ref : "",
                                 .schedule = s.schedule,
                                 .minimum = s.minimum}});
 }
@@ -159,8 +173,7 @@ void state_reasons(state& s, decision<event>& d, const bank_account::bank_accoun
 
 /// Gives the seller time to read the mail about a change that somebody else may have made.
 void hold_for_new_bank(const state& s, decision<event>& d, const context& ctx) {
-  const auto* guards = market::safeguards_in(ctx);
-  if (guards == nullptr || !guards->payout_checks) return;
+  if (!market::safeguards_in(ctx).payout_checks) return;
   d.effects.emplace_back(
       send_to(balance::derive_id(s.seller), balance::hold{ctx.now + new_bank_hold}));
 }
@@ -275,6 +288,34 @@ result<decision<event>> handle(const state& s, const read_again&, const context&
   return handle(s, psp::refresh{}, ctx);
 }
 
+result<decision<event>> handle(state s, const request_confirmation&, const context& ctx) {
+  if (ctx.caller != balance::seller_of(ctx.self)) return entity_not_found();
+  decision<event> d{.reply = empty_reply()};
+  if (s.awaits_confirmation || (s.account_ref.empty() && s.waiting.empty())) return d;
+  record(s, d, confirmation_requested{});
+  announce_phase(s, d);
+  return d;
+}
+
+result<decision<event>> handle(state s, const confirm_details&, const context& ctx) {
+  if (ctx.caller != balance::seller_of(ctx.self)) return entity_not_found();
+  decision<event> d;
+  if (!s.awaits_confirmation) return d;
+  record(s, d, details_confirmed{});
+  announce_phase(s, d);
+  return d;
+}
+
+result<decision<event>> handle(state s, const discard_details&, const context& ctx) {
+  if (ctx.caller != balance::seller_of(ctx.self)) return entity_not_found();
+  if (!s.awaits_confirmation || !table.next(s.phase, closed{}, role::system))
+    return problem{code::invalid_transition, "these details cannot be discarded"};
+  decision<event> d;
+  end_refusal(s, d);
+  record_closure(s, d, ctx);
+  return d;
+}
+
 result<decision<event>> handle(const state& s, const standing_notice& c, const context& ctx) {
   if (ctx.caller != balance::seller_of(ctx.self)) return entity_not_found();
   decision<event> d;
@@ -321,7 +362,8 @@ result<decision<event>> handle(state s, const receive_answer& c, const context& 
 
 }  // namespace
 
-RESALEHUB_SENDERS(sent<onboard, read_again, standing_notice>{sent_by::person},
+RESALEHUB_SENDERS(sent<onboard, read_again, standing_notice, request_confirmation, confirm_details,
+                       discard_details>{sent_by::person},
                   sent<psp::refresh>{
                       sent_by::self |
                       sent_by::entity<provider_event_id, sandbox_bank::bank_id, payout_id>},
@@ -333,10 +375,14 @@ RESALEHUB_DECIDE_BY_HANDLE()
 // -- ask, show, feed ------------------------------------------------------------------------------
 
 view view_of(const state& s, const entity_id&) {
-  return {.status = s.phase,
-          .requirements = s.requirements,
+  auto actions = table.allowed_actions(s.phase, role::seller);
+  if (s.awaits_confirmation) actions.emplace_back("confirm");
+  if (s.awaits_confirmation && table.next(s.phase, closed{}, role::system))
+    actions.emplace_back("discard");
+  return {.status = status_of(s),
+          .requirements = requirements_of(s),
           .version = s.version,
-          .allowed_actions = table.allowed_actions(s.phase, role::seller),
+          .allowed_actions = std::move(actions),
           .needs_country = s.account_ref.empty()};
 }
 
@@ -346,20 +392,22 @@ result<reply_value> ask(const state& s, const query&, const context& ctx) {
 }
 
 constexpr auto account_events = make_event_types<event_data>(
-    {{"payout_account.updated", "The provider changed the status or the requirements."},
+    {{"payout_account.updated", "The status or the requirements have changed."},
      {"payout_account.link_created",
       "The seller got a link to enter or change their bank details."}},
     R"({"status": "active", "requirements": []})");
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   const auto add = [&](event_name<event_data> type) {
-    feed.add(type, {.seller_id = s.seller, .status = s.phase, .requirements = s.requirements},
+    feed.add(type,
+             {.seller_id = s.seller, .status = status_of(s), .requirements = requirements_of(s)},
              {s.seller});
   };
   const auto* changed = std::get_if<requirements_changed>(&e);
   if ((changed != nullptr && !changed->changes_phase) || std::holds_alternative<activated>(e) ||
       std::holds_alternative<restricted>(e) || std::holds_alternative<rejected>(e) ||
-      std::holds_alternative<closed>(e))
+      std::holds_alternative<closed>(e) || std::holds_alternative<confirmation_requested>(e) ||
+      std::holds_alternative<details_confirmed>(e))
     add(account_events["payout_account.updated"]);
   if (const auto* link = std::get_if<link_answered>(&e); link != nullptr && link->is_announced)
     add(account_events["payout_account.link_created"]);

@@ -116,16 +116,7 @@ struct mail_sources {
   const std::vector<notice_facts>& facts;
   const secrets& keys;
   const std::string& button_colour;
-  const market::safeguard_settings& safeguards;
 };
-
-/// An upgrade alone does not change a stored message, so an older notice needs the safeguards.
-notice_origin shown_origin(const messaging::notice& notice,
-                           const market::safeguard_settings& safeguards) {
-  const auto fields = decode_any_format<messaging::notice_fields>(notice.values);
-  const bool is_shown = safeguards.on || (fields && fields->has_later_parts);
-  return is_shown ? origin_of_notice(notice.name) : notice_origin::program;
-}
 
 /// Only staff get the market's colour.
 std::string html_origin(notice_origin origin, const std::string& sentence,
@@ -140,7 +131,7 @@ std::string html_origin(notice_origin origin, const std::string& sentence,
 /// Sets the text and the header fields of an e-mail, and returns its HTML without the layout.
 mail_page render_mail_body(const messaging::outgoing_message& message, const mail_sources& from,
                            message_texts& texts, rendered_message& out) {
-  const auto& [site_url, facts, keys, button_colour, safeguards] = from;
+  const auto& [site_url, facts, keys, button_colour] = from;
   mail_page page{.subject = out.subject, .content = {}};
   // Codes aside, a message without an account goes to a visitor, who has no settings.
   page.links_to_settings = !message.recipient.is_none() || message.notices.front().link.empty();
@@ -151,7 +142,7 @@ mail_page render_mail_body(const messaging::outgoing_message& message, const mai
     const auto one = texts.render(notice, facts[i], std::move(arguments));
     out.text += one.subject + "\n";
     if (is_digest(message)) page.content += "<h2>" + escape_html(one.subject) + "</h2>\n";
-    if (const auto origin = shown_origin(notice, safeguards); origin != notice_origin::program) {
+    if (const auto origin = origin_of_notice(notice.name); origin != notice_origin::program) {
       const auto sentence =
           origin == notice_origin::staff
               ? texts.line("mail.origin.staff")
@@ -162,7 +153,7 @@ mail_page render_mail_body(const messaging::outgoing_message& message, const mai
     out.text += one.text + "\n";
     page.content += html_item(site_url, facts[i], one.title) + html_paragraph(one.text);
     if (!notice.link.empty()) {
-      const auto url = site_url + with_link_secret({keys, safeguards}, notice.link, message.at);
+      const auto url = site_url + with_link_secret(keys, notice.link, message.at);
       const auto label = texts.line("mail.open");
       out.text += url + "\n";
       // An upgrade alone does not change the messages of the data formats 5 and 6.
@@ -260,13 +251,12 @@ rendered_message message_renderer::render(const messaging::outgoing_message& mes
                        .url = site_url + link,
                        .created_at = message.at};
   if (facts.front().picture) out.image_url = picture_url(site_url, *facts.front().picture);
-  const bool is_from_member = shown_origin(first, settings.safeguards()) == notice_origin::member;
+  const bool is_from_member = origin_of_notice(first.name) == notice_origin::member;
   if (message.channel == messaging::channel::email) {
     const mail_sources from{.site_url = site_url,
                             .facts = facts,
                             .keys = keys,
-                            .button_colour = settings.palette().light.action,
-                            .safeguards = settings.safeguards()};
+                            .button_colour = settings.palette().light.action};
     const auto page = render_mail_body(message, from, texts, out);
     out.html = html_in_layout(*this, settings, texts, page);
   } else if (message.channel == messaging::channel::sms) {

@@ -94,8 +94,7 @@ bool message_texts::has_owner_text(const sources& from, const std::string& key) 
   // The words around a security notice could mislead its reader as well.
   const bool is_frame = key == "mail.open" || key == "mail.settings" || key == "mail.digest" ||
                         key == "mail.more" || key == "mail.unsubscribe.label";
-  return !settings_.safeguards().on ||
-         !(is_security_text(key) || (is_frame && has_security_notice_));
+  return !(is_security_text(key) || (is_frame && has_security_notice_));
 }
 
 std::optional<std::string> message_texts::format(const std::string& key,

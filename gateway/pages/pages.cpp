@@ -3,6 +3,7 @@
 #include <boost/asio/co_spawn.hpp>
 
 #include "actors/market/settings_copy.hpp"
+#include "gateway/api/market/storefront.hpp"
 #include "gateway/pages/addresses.hpp"
 #include "gateway/pages/market_look.hpp"
 #include "gateway/pages/old_addresses.hpp"
@@ -195,8 +196,11 @@ task<std::optional<http_response>> try_make_page_response(page_visit& visit) {
   const auto name = take_path_segment(rest);
   const bool is_below_person = write == write_person_page && !take_path_segment(rest).empty();
   if (is_known && write != nullptr && !is_below_person) {
-    const bool is_owners_text = write == write_own_page || write == write_legal_page;
-    if (is_owners_text || admits_anybody(visit.loop.shared, circle::viewers))
+    const bool is_public_text =
+        write == write_legal_page ||
+        (write == write_own_page && !market::is_private_page(visit.settings, name));
+    if (is_public_text ||
+        (write != write_own_page && admits_anybody(visit.loop.shared, circle::viewers)))
       co_return co_await public_page_response(visit, write, name);
     if (!visit.loop.shared.ports.settings.is_loaded())
       co_return response_with_page(visit, *unavailable_page(visit));
@@ -219,7 +223,6 @@ task<std::optional<http_response>> try_make_page_response(page_visit& visit) {
 
 /// A crawler may fetch all files of a large market in one go, but not again and again.
 std::optional<problem> check_crawler_rate(gateway_services& shared, const http_request& request) {
-  if (!shared.settings()->safeguards().on) return std::nullopt;
   const bool is_feed = request.path == product_feed_path;
   const rate_rule rule{.permits = is_feed ? 60 : 600, .window_s = 600};
   const auto key = (is_feed ? "feed/" : "sitemap/") + client_limit_key(request);

@@ -121,7 +121,7 @@ bool is_in_sitemap_index(const sitemap_cache& cache, const sitemap_period& perio
 
 task<result<crawler_file>> build_period_sitemap(const page_visit& visit, sitemap_cache& cache,
                                                 sitemap_period period) {
-  if (visit.settings.safeguards().on && !is_in_sitemap_index(cache, period)) {
+  if (!is_in_sitemap_index(cache, period)) {
     CO_TRY_VOID(co_await refresh_periods(visit.loop, cache));
     if (!is_in_sitemap_index(cache, period))
       co_return problem{code::not_found, "The index /sitemap.xml does not name this file."};

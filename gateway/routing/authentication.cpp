@@ -99,7 +99,7 @@ task<result<cached_session>> check_and_cache_session(loop_state& loop, std::stri
 }  // namespace
 
 instant sessions_valid_since(const gateway_services& shared) {
-  if (shared.ports.cluster == nullptr || !shared.settings()->safeguards().on) return {};
+  if (shared.ports.cluster == nullptr) return {};
   const auto view = shared.ports.cluster->local_view();
   return view->restore ? view->restore->restored_at : instant{};
 }

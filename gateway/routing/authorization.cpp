@@ -43,9 +43,7 @@ std::optional<problem> check_rights(const route& row, const access_rights& right
 }
 
 bool requires_second_factor(const gateway_services& shared) {
-  const auto settings = shared.settings();
-  const auto& safeguards = settings->safeguards();
-  return safeguards.on && safeguards.staff_second_factor;
+  return shared.settings()->safeguards().staff_second_factor;
 }
 
 bool has_proved_factor(const gateway_services& shared, const access_rights& rights) {

@@ -25,8 +25,8 @@ constexpr std::string_view introduction =
 as `Authorization: Bearer <token>`.
 
 **Retries.** An operation with an `Idempotency-Key` takes effect once, however often you send it
-with the same key and body. Every repetition gets the first response, with the header
-`Idempotent-Replayed: true`.
+with the same key. Every repetition gets the first response, with the header
+`Idempotent-Replayed: true`. Another request under a used key gets 422 `idempotency_key_reused`.
 
 **Versions.** The header `ETag` is the version of a resource. Send it as `If-Match` with a
 change, and you get 412 `version_conflict` instead of overwriting somebody else's change.
@@ -40,6 +40,8 @@ response `problem` lists those that all operations have. `/problems` explains th
 
 **Later releases** add fields to responses, and values to their enums (`x-extensible-enum`). Ignore
 the fields that you do not know, and expect unknown values.
+
+**Empty fields** are `null`. Only a problem document leaves out the members that do not apply.
 
 **Money** is in minor units: the amount 4500 in EUR is 45.00 euros. **Times** are in UTC.)";
 
@@ -132,6 +134,10 @@ std::string parameters_of(const route& row, const api_resource& group) {
         out, R"({"in":"header","name":"Altcha","description":)"
              R"("After `work_required`: the solved challenge of `/v1/challenge`, as the base64 )"
              R"(payload of ALTCHA.","schema":{"type":"string"}})");
+  if (row.takes_link_secret)
+    append_comma_separated(
+        out, R"({"in":"header","name":"Link-Secret","required":true,"description":)"
+             R"("The part after `#` in the link of the e-mail.","schema":{"type":"string"}})");
   if (row.supports_if_none_match)
     append_comma_separated(
         out, R"({"in":"header","name":"If-None-Match","description":)"
@@ -141,8 +147,8 @@ std::string parameters_of(const route& row, const api_resource& group) {
   if (takes_optional_key(row))
     append_comma_separated(
         out, R"({"in":"header","name":"Idempotency-Key","description":)"
-             R"("A new value for each operation, such as a UUID. The same request with the same )"
-             R"(value takes effect once.","schema":{"type":"string"}})");
+             R"("A new value for each operation, such as a UUID. A retry sends the same value.",)"
+             R"("schema":{"type":"string","minLength":1,"maxLength":255}})");
   return out;
 }
 
@@ -260,6 +266,7 @@ constexpr code common_codes[] = {code::malformed_request,
                                  code::http_version_not_supported,
                                  code::unknown_parameter,
                                  code::unexpected_body,
+                                 code::idempotency_key_required,
                                  code::internal,
                                  code::overloaded,
                                  code::shard_unavailable,
@@ -364,7 +371,7 @@ std::vector<code> problem_codes_of(const route& row) {
         {code::members_only, code::unauthenticated, code::token_expired, code::session_revoked});
   if (row.served_on != listener::public_api) out.insert(code::unauthenticated);
   if (row.effective_rate_class() != rate_class::none) out.insert(code::rate_limited);
-  if (row.needs_fresh_proof || (row.needs_proof_with_safeguards && row.is_for_staff()))
+  if (row.needs_fresh_proof || (row.needs_proof_from_staff && row.is_for_staff()))
     out.insert(code::proof_required);
   if (row.is_for_staff() || out.contains(code::proof_required))
     out.insert(code::second_factor_required);
@@ -374,10 +381,8 @@ std::vector<code> problem_codes_of(const route& row) {
                   [](const parameter_spec& one) { return one.name == "cursor"; }))
     out.insert({code::invalid_cursor, code::cursor_expired});
   if (row.at.pattern.find('{') != std::string_view::npos) out.insert(code::not_found);
-  if (row.key == idempotency_key_rule::required)
-    out.insert({code::idempotency_key_required, code::idempotency_key_reused,
-                code::idempotency_in_progress});
-  if (takes_optional_key(row)) out.insert(code::idempotency_in_progress);
+  if (row.key == idempotency_key_rule::required || takes_optional_key(row))
+    out.insert({code::idempotency_key_reused, code::idempotency_in_progress});
   if (row.at.method != http_method::get)
     out.insert({code::insufficient_storage, code::version_conflict});
   if (row.handler.body != nullptr)

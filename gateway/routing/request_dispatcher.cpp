@@ -103,8 +103,7 @@ std::optional<problem> check_second_factor(request_context& context) {
 
 bool needs_fresh_proof(const request_context& context) {
   const auto& row = context.row;
-  return row.needs_fresh_proof || (row.needs_proof_with_safeguards && row.is_for_staff() &&
-                                   context.services().settings()->safeguards().on);
+  return row.needs_fresh_proof || (row.needs_proof_from_staff && row.is_for_staff());
 }
 
 std::optional<problem> check_headers_and_parameters(request_context& context) {
@@ -113,15 +112,7 @@ std::optional<problem> check_headers_and_parameters(request_context& context) {
     if (auto refusal = check_accept(context.request)) return refusal;
   TRY(given, read_parameters(context.request.query, row.parameters));
   context.query_parameters = std::move(given);
-  if (row.key == idempotency_key_rule::required) {
-    TRY(key, idempotency_key_of(context.request));
-    context.key = std::move(key);
-    context.idempotent_request = idempotent_request_id_of({.caller = context.caller_id(),
-                                                           .method = name_of(row.at.method),
-                                                           .pattern = row.at.pattern,
-                                                           .path = context.request.path},
-                                                          context.key);
-  }
+  TRY_VOID(read_idempotency_key(context));
   TRY(expected, expected_version_of(context.request));
   context.expected_version = expected;
   if (context.expected_version && !row.accepts_if_match() && row.at.method != http_method::get)
@@ -151,32 +142,7 @@ std::optional<problem> parse_json_body(request_context& context) {
   TRY(parsed, type->read(body));
   context.parsed_body = std::move(parsed);
   if (context.row.check_body != nullptr) TRY_VOID(context.row.check_body(context));
-  if (context.row.key == idempotency_key_rule::required)
-    context.fingerprint =
-        body_fingerprint_of(context.services().keys.fingerprint,
-                            without_unset_newer_fields(context.row.at.pattern,
-                                                       type->canonical(context.parsed_body.get())));
   return std::nullopt;
-}
-
-/// The id covers the whole request, so another request under a used key runs as a new one. A key
-/// is ignored if it is malformed, or if the caller is not signed in, as keys belong to accounts.
-void read_optional_key(request_context& context) {
-  const auto& row = context.row;
-  const auto& request = context.request;
-  if (row.at.method == http_method::get || request.header_count("idempotency-key") == 0) return;
-  if (!takes_optional_key(row) || (!context.caller && row.served_on != listener::admin)) return;
-  const auto key = idempotency_key_of(request);
-  if (!key) return;
-  const auto id = idempotent_request_id_of({.caller = context.caller_id(),
-                                            .method = name_of(row.at.method),
-                                            .pattern = row.at.pattern,
-                                            .path = request.path},
-                                           *key);
-  // Unlike the canonical body, the bytes stay the same when an upgrade adds a field.
-  const auto body = body_fingerprint_of(context.services().keys.fingerprint, request.body);
-  context.optional_key_id = derive_request_id(packed(id), request.query, std::to_string(body),
-                                              request.field("if-match").value_or(""));
 }
 
 /// Returns true if a browser may have sent the request for a page that this listener has not
@@ -315,7 +281,6 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
   if (refusal) {
     response = to_response(*refusal, request);
   } else {
-    read_optional_key(context);
     auto outcome = co_await context.row.handler.run(context);
     if (!outcome && context.lookup_after_refusal) {
       const auto refused = outcome.problem();
@@ -402,6 +367,7 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
   if (auto refusal = require_format(format, context.row.since_format)) co_return refusal;
   if (auto refusal = check_headers_and_parameters(context)) co_return refusal;
   if (auto refusal = parse_json_body(context)) co_return refusal;
+  add_fingerprint(context);
   if (needs_fresh_proof(context)) co_return co_await check_fresh_proof(context);
   co_return std::nullopt;
 }

@@ -24,6 +24,7 @@ namespace resalehub {
 
 struct gateway_services;
 struct request_context;
+struct value_layout;
 struct websocket_accepted;
 struct json_schema;
 class schema_registry;
@@ -59,9 +60,7 @@ enum class idempotency_key_rule : std::uint8_t { no, required };
 struct body_type {
   bool may_be_absent = false;  ///< an empty body is read as {}
   result<std::shared_ptr<const void>> (*read)(std::string_view json) = nullptr;
-  /// Returns the body as canonical JSON, which is equal for equal bodies. Its hash shows whether a
-  /// retry with the same idempotency key has the same body.
-  std::string (*canonical)(const void* body) = nullptr;
+  const value_layout* layout = nullptr;  ///< of the value that `read` returns
   json_schema (*schema)(schema_registry& schemas) = nullptr;
 };
 
@@ -121,7 +120,8 @@ struct route {
   idempotency_key_rule key = idempotency_key_rule::no;
   /// The route's rate limit class. The default is `read` for GET and `write` for other methods.
   std::optional<rate_class> rate{};
-  parameter_specs parameters{};  ///< query parameters that the route accepts
+  parameter_specs parameters{};    ///< query parameters that the route accepts
+  bool takes_link_secret = false;  ///< the header Link-Secret admits a visitor
 
   request_handler handler{};
   /// Set if a GET is a WebSocket handshake; `handler` then answers HEAD only.
@@ -160,8 +160,8 @@ struct route {
   bool checks_standing = false;
   /// The caller must have proved their identity recently (fresh_proof.hpp).
   bool needs_fresh_proof = false;
-  /// The same, but only while the safeguards are on. It is set for all text files of staff.
-  bool needs_proof_with_safeguards = false;
+  /// The same, but only if the route is for staff. It is set for all text files of staff.
+  bool needs_proof_from_staff = false;
   /// The route adds a factor. Staff who have none yet need a link instead of the fresh proof.
   bool adds_second_factor = false;
   /// An operator moves money by hand. Refused if the option admin.moves_money is off.

@@ -7,6 +7,7 @@
 #include "actors/accounts/user/user_seller.hpp"
 #include "actors/accounts/user/user_sign_in_rules.hpp"
 #include "actors/catalog/vacation.hpp"
+#include "actors/community/inbox.hpp"
 #include "actors/community/room_list.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
@@ -37,9 +38,9 @@ send report_standing(const state& s, const entity_id& receiver, bool restricted,
                                 .fraud = fraud});
 }
 
-since_format<8, fraud_measure> fraud_measure_of(const set_standing& c, const context& ctx) {
+since_format<8, fraud_measure> fraud_measure_of(const set_standing& c) {
   if (c.standing == account_standing::good || c.reason != restriction_reason::fraud) return {};
-  return ctx.settings && ctx.settings->safeguards().on ? fraud_measure::hide : fraud_measure::warn;
+  return fraud_measure::hide;
 }
 
 /// A case does not lift a ban, and an appeal lifts only the restriction that it is about.
@@ -94,6 +95,24 @@ bool is_change_of_access(const event& e) {
       e);
 }
 
+/// Lets the inbox remove the push devices of the sessions that these events end.
+void report_ended_sessions(const state& s, decision<event>& d) {
+  const auto may_end_session = [&](const event& e) {
+    return is_change_of_access(e) ||
+           (std::holds_alternative<session_opened>(e) && s.sessions.size() >= sessions_max);
+  };
+  if (std::ranges::none_of(d.events, may_end_session)) return;
+  auto after = s;
+  for (const auto& e : d.events) user::apply(after, e);
+  const auto remains = [&](const auto& one) { return after.sessions.contains(one.first); };
+  if (after.phase != phase::active || std::ranges::all_of(s.sessions, remains)) return;
+  inbox::session_notice notice{.user_version = s.version, .started = after.sessions_started};
+  for (const auto& [number, one] : after.sessions) notice.open.push_back(number);
+  auto report = send_to(messaging::inbox_of(s.id), notice);
+  report.is_idempotent = true;
+  d.effects.emplace_back(std::move(report));
+}
+
 }  // namespace
 
 /// A review also proves an order, because imported and older orders have not been noted.
@@ -141,7 +160,7 @@ result<decision<event>> handle(const state& s, const set_standing& c, const cont
   if (c.statement && c.standing != account_standing::good)
     e.restriction_id = restriction::impose(s.id, *c.statement, ctx, d.effects);
   d.events.emplace_back(e);
-  spread_standing(s, c.standing != account_standing::good, d.effects, fraud_measure_of(c, ctx));
+  spread_standing(s, c.standing != account_standing::good, d.effects, fraud_measure_of(c));
   d.effects.emplace_back(
       report_standing(s, quota::of_buyer(s.id), c.standing != account_standing::good));
   d.effects.emplace_back(departure::report(s.id, {.number = s.version, .standing = c.standing}));
@@ -224,6 +243,7 @@ result<decision<event>> enforce_access(const state& s, result<decision<event>> m
     if (const auto* opened = std::get_if<cart_opened>(&e); opened && is_restricted(s))
       made->effects.emplace_back(report_standing(s, opened->cart_id, true));
   }
+  if (has_format<10>(ctx.format)) report_ended_sessions(s, *made);
   const auto changes_rights = [&](const event& e) {
     return is_change_of_access(e) || changes_member_domain(e, ctx);
   };

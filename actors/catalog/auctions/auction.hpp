@@ -45,7 +45,7 @@ struct bid_body {
   price maximum;  //!< The most that you will pay, without fee and delivery; at least `minimum_bid`.
   //! The listing's `version` that you saw. If the listing was edited since, the bid is refused with
   //! `version_conflict`.
-  std::optional<bounded_integer<0, 1'000'000'000'000>> listing_version = {};
+  bounded_integer<0, 1'000'000'000'000> listing_version = 0;
 };
 struct buy_now_body {
   //! The `buy_now_price` that you saw. Another amount is refused with `price_changed`.
@@ -58,7 +58,7 @@ struct end_body {
   end_reason reason;  //!< Why you end the auction early. The bidders get this reason.
 };
 struct next_offer_body {
-  //! From `next_price`, which is the default, up to the bidder's maximum.
+  //! From `next_price` up to the bidder's maximum, which is the default.
   since_format<9, resalehub::price> price = {};
 };
 RESALEHUB_DESCRIBE(maximum_body, maximum)
@@ -160,11 +160,16 @@ struct end_auction {
   end_body body;
   static constexpr std::uint32_t since_format = 9;
 };
+struct wanted_bid {
+  price maximum;
+  /// If set, the bid is refused unless this version of the listing had the auction's terms.
+  std::optional<std::int64_t> listing_version = {};
+};
 /// A person's first bid is refused with `needs_admission` unless `is_admitted`. So the gateway
-/// checks blocks and limits once, and further bids cost one command. With the safeguards, so is
+/// checks blocks and limits once, and further bids cost one command. So is
 /// the next bid of a person who is outbid, because that auction has stopped counting for them.
 struct place_bid {
-  bid_body body;
+  wanted_bid body;
   bool is_admitted = false;
   static constexpr std::uint32_t since_format = 8;
 };
@@ -207,6 +212,7 @@ struct read_bidders {  ///< Sent by staff.
   static constexpr std::uint32_t since_format = 9;
 };
 RESALEHUB_DESCRIBE(plan_auction, body)
+RESALEHUB_DESCRIBE(wanted_bid, maximum, listing_version)
 RESALEHUB_DESCRIBE(place_bid, body, is_admitted)
 RESALEHUB_DESCRIBE(buy_now, body, is_admitted, reservation_ms)
 RESALEHUB_DESCRIBE(offer_to_next, price)
@@ -330,19 +336,19 @@ struct view {
   std::optional<resalehub::offer_id> offer_id = {};
   //! Includes the hidden reserve. Null for everybody but the seller.
   std::optional<terms_body> terms = {};
-  //! The default and lowest price of `offer_to_next`. Null unless you have that action.
+  //! The lowest price of `offer_to_next`. Null unless you have that action.
   std::optional<money> next_price = {};
   //! For bidders, any of `place_bid`, `buy_now` and `lower_maximum`. For the seller, any of
   //! `plan_auction`, `drop_auction`, `end_auction` and `offer_to_next`.
   std::vector<std::string> allowed_actions = {};
   //! Absent unless the seller has ended the auction early.
   since_format<9, auctions::end_reason> end_reason = {};
-  //! True if `offer_id` comes from `offer_to_next` with a `price`; otherwise absent.
+  //! True if `offer_id` comes from `offer_to_next`; otherwise null.
   since_format<9, bool> is_second_chance = {};
 };
 //! The highest remaining bid, to which the seller can offer the item.
 struct next_bid {
-  money maximum;  //!< The highest `price` that `offer_to_next` accepts.
+  money maximum;  //!< The default and highest `price` of `offer_to_next`.
 };
 struct named_bidder {
   std::int64_t bidder;  ///< the alias

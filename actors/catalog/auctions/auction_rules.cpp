@@ -37,6 +37,13 @@ std::optional<problem> check_action(const auction_draft& d) {
   auto allowed = d.allowed_actions();
   if (std::ranges::count(allowed, action<Command>) > 0) return std::nullopt;
   const bool is_over = d.a.status == stage::running && d.ctx.now >= d.a.ends_at;
+  const bool needs_final_text =
+      d.a.status == stage::running
+          ? std::is_same_v<Command, place_bid> || std::is_same_v<Command, buy_now>
+          : std::is_same_v<Command, offer_to_next>;
+  if (d.item.review.is_edit_waiting && needs_final_text && !is_over)
+    return problem{code::invalid_transition, "an edit of this listing waits for a moderator"}.with(
+        "reason", "edit_in_review");
   return invalid_transition_problem(action<Command>, is_over ? "ended" : name_of(d.a.status),
                                     std::move(allowed));
 }
@@ -86,7 +93,7 @@ std::optional<problem> check_bidder(const listing::state& s, const context& ctx)
 
 problem not_admitted_problem() { return {needs_admission, "the bidder is not admitted yet"}; }
 
-/// An edit that waits for a moderator would change the terms after the first bid.
+/// A rejected edit is kept for an appeal, which would change the terms after the first bid.
 void drop_held_edit(auction_draft& d) {
   if (!d.item.review.held_edit.is_empty()) d.made.events.emplace_back(listing::held_edit_ended{});
 }
@@ -182,7 +189,7 @@ result<listing_decision> handle(const listing::state& s, const offer_to_next& c,
     return reply_with_view(d);
   TRY_VOID(check_action<offer_to_next>(d));
   const auto next = d.a.bids.front();
-  const auto asked = c.price ? c.price->value : as_money(d.a, d.a.price);
+  const auto asked = c.price ? c.price->value : as_money(d.a, next.maximum);
   if (asked.currency != as_money(d.a, 0).currency)
     return problem{code::currency_mismatch, "an offer has the currency of its listing"};
   if (asked.amount < d.a.price || asked.amount > next.maximum)
@@ -221,13 +228,14 @@ result<listing_decision> handle(const listing::state& s, const place_bid& c, con
   const auto least = as_money(d.a, minimum_bid(d.a, ctx.caller));
   if (maximum.currency != least.currency)
     return problem{code::currency_mismatch, "a bid has the currency of its listing"};
-  if (c.body.listing_version && std::cmp_less(c.body.listing_version->value, d.a.terms_version))
+  if (const auto seen = c.body.listing_version;
+      seen &&
+      (std::cmp_less(*seen, d.a.terms_version) || std::cmp_greater(*seen, s.version_for_clients)))
     return version_conflict(s.version_for_clients);
   if (maximum.amount < least.amount)
     return problem{code::price_changed, "the bid is below the minimum"}.with("minimum_bid", least);
   const bool is_reported = own == nullptr || own->count < reported_bids_max;
-  const bool counts_again =
-      is_reported && !is_leading(d.a, ctx.caller) && market::safeguards_in(ctx) != nullptr;
+  const bool counts_again = is_reported && !is_leading(d.a, ctx.caller);
   if ((own == nullptr || counts_again) && !c.is_admitted) return not_admitted_problem();
 
   const bool replaces_lowest = own == nullptr && d.a.bids.size() == bidders_max;
@@ -397,8 +405,8 @@ std::optional<problem> follow_change(auction_draft& d, const listing::command& c
     d.fail(stage::cancelled);
   } else if (d.item.phase != phase::published) {
     // The bids were for the listing as it was.
-    if (is_edited && is_by_seller && d.a.status != stage::planned)
-      d.add(auction_planned{d.a.terms});
+    const bool is_sellers_edit = is_edited && (is_by_seller || is_one_of<moderation::verdict>(c));
+    if (is_sellers_edit && d.a.status != stage::planned) d.add(auction_planned{d.a.terms});
   } else if (is_by_seller) {
     return start_new_auction(d);
   } else if (d.a.status != stage::planned || start_new_auction(d).has_value()) {

@@ -145,19 +145,22 @@ result<std::vector<sale_line>> sale_lines_of(const start& c, const context& ctx)
   return lines;
 }
 
-/// An earning that is paid out during the return period could be refunded as well, so the
-/// safeguards hold it whatever the options say.
 void freeze_safeguards(purchase& contents, const start& c, const context& ctx) {
-  const auto* guards = market::safeguards_in(ctx);
-  if (guards == nullptr) return;
+  const auto& guards = market::safeguards_in(ctx);
   contents.quota = c.quota;
   if (contents.quota) contents.quota->pieces = count_pieces(c);
-  contents.terms.holds_until_completed = true;
-  contents.terms.safeguards =
-      order::frozen_safeguards{.postage_without_fee = guards->postage_without_fee.value,
-                               .coupon_budget = guards->coupon_budget.value};
+  // An earning that is paid out during the return period could be refunded as well.
+  contents.terms.holds_until_completed |= guards.payout_checks;
+  const auto unit = contents.total.currency;
+  auto& frozen = contents.terms.safeguards.emplace();
+  frozen.postage_without_fee = guards.worth_of(guards.postage_without_fee, unit);
+  // The uses of a coupon in all currencies share one budget.
+  if (guards.currency != unit && has_format<10>(ctx.format))
+    frozen.budget_currency = guards.currency;
+  frozen.coupon_budget =
+      guards.worth_of(guards.coupon_budget, frozen.budget_currency.value_or(unit));
   for (auto& line : contents.lines)
-    if (guards->bundle_recount && line.bundle_percent_off > 0)
+    if (guards.bundle_recount && line.bundle_percent_off > 0)
       line.bundle_tiers = c.discounts.at(line.item.seller_id);
 }
 
@@ -189,12 +192,25 @@ std::optional<problem> check_completion(const completion& wanted, const purchase
   return refused;
 }
 
-/// A retry gets here if a new leader has no response for it yet, or if its record has expired.
+void reserve_and_pay(saga& d, const completion& wanted, const context& ctx) {
+  d.reserve({.request = ctx.request, .by = ctx.caller, .is_start = true}, wanted.reservation_ms,
+            wanted.payment_method.value_or(""));
+  d.set_reply(reply_later);
+}
+
+/// A retry gets here if a new leader has no response for it yet, if its record has expired, or if
+/// the buyer's quota has refused it for a time. In that case it goes on with the same checkout.
 decision_result repeat_start(const state& s, const start& c, const context& ctx) {
   if (s.purchase.buyer != ctx.caller || s.purchase.creation_request != ctx.request)
     return problem{code::already_exists, "a checkout with this id exists already"};
   if (s.waiting && s.waiting->is_start) return decision<event>{.reply = reply_later};
   if (!c.complete || s.phase == phase::completed) return decision<event>{};
+  if (s.phase == phase::open && s.lease && s.attempt == 0 && !c.lines.empty()) {
+    TRY_VOID(check_completion(*c.complete, s.purchase, ctx));
+    saga d{s, ctx};
+    reserve_and_pay(d, *c.complete, ctx);
+    return std::move(d).take_decision();
+  }
   return problem{code::invalid_transition, "this request has started a checkout that is not paid"}
       .with("checkout_id", to_text(s.id));
 }
@@ -210,10 +226,8 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
   d.add_effect(store_row{.index = buyer_checkouts_index(user_id{ctx.caller}),
                          .key = row_key::newest_first(ctx.now, checkout_id{ctx.self}),
                          .value = {}});
-  d.set_reply(c.complete ? reply_later : reply{.created = true});
-  if (c.complete)
-    d.reserve({.request = ctx.request, .by = ctx.caller, .is_start = true},
-              c.complete->reservation_ms, c.complete->payment_method.value_or(""));
+  if (c.complete) reserve_and_pay(d, *c.complete, ctx);
+  else d.set_reply({.created = true});
   return std::move(d).take_decision();
 }
 
@@ -332,6 +346,20 @@ decision_result handle(const state& s, const give_way& c, const context& ctx) {
   return handle(s, cancel{}, ctx);
 }
 
+decision_result handle(const state& s, const yield_payment&, const context&) {
+  // The quota may have admitted a payment already. This refusal makes the outbox ask again.
+  if (std::ranges::count(s.pending_steps, step_kind::lease, &step::kind) > 0)
+    return problem{code::overloaded, "the checkout waits for its lease"};
+  decision<event> d{.reply = empty_reply()};
+  if (s.group) return d;
+  const bool is_admitted = s.lease && s.lease->may_pay;
+  const bool is_about_to_pay = is_admitted && s.payment_method &&
+                               (s.phase == phase::reserving || s.phase == phase::awaiting_payment);
+  if (s.charge || is_about_to_pay) return payment_pending_problem();
+  if (is_admitted) d.events.emplace_back(payment_yielded{});
+  return d;
+}
+
 decision_result handle(const state& s, const report_cancelled&, const context& ctx) {
   const order_id ended{ctx.caller};
   decision<event> d{.reply = empty_reply()};
@@ -390,6 +418,7 @@ result<purchase> plan_purchase(const start& c, const context& ctx) {
 
 RESALEHUB_SENDERS(sent<start, update, reserve, extend, complete, cancel>{sent_by::person},
                   sent<give_way>{sent_by::entity<checkout_id, quota::quota_id>},
+                  sent<yield_payment>{sent_by::entity<checkout_id>},
                   sent<report_cancelled>{sent_by::entity<order_id>},
                   sent<report_payment>{sent_by::entity<payment_id>},
                   sent<expire_reservation, retry_step, receive_answer>{sent_by::self},
@@ -495,7 +524,16 @@ void apply_event(state& s, const lease_asked& e) {
   if (!s.lease) s.lease.emplace();
   if (e.kind == step_kind::network_lease) s.lease->has_asked_network = true;
   if (e.rival) s.lease->replaced.push_back(*e.rival);
+  if (e.payer) s.lease->payer = e.payer;
   s.pending_steps = {{.kind = e.kind, .attempt = ++s.lease->number}};
+}
+void apply_event(state& s, const payer_checked&) {
+  if (!s.lease || !s.lease->payer) return;
+  if (!s.lease->yielded) s.lease->yielded.emplace();
+  s.lease->yielded->push_back(*s.lease->payer);
+}
+void apply_event(state& s, const payment_yielded&) {
+  if (s.lease) s.lease->may_pay = false;
 }
 void apply_event(state& s, const lease_granted& e) {
   if (s.lease) s.lease->may_pay = e.may_pay;

@@ -11,6 +11,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/accounts/quota_purchases.hpp"
 #include "actors/accounts/trust.hpp"
 #include "actors/catalog/listing/listing.hpp"
 #include "actors/entity/entity.hpp"
@@ -38,8 +39,8 @@ using payment_method_text = text<1, 200, text_form::printable_ascii>;
 struct completion_body {
   //! The payment provider's id of the method. Required unless the total is 0.
   std::optional<payment_method_text> payment_method = {};
-  //! The total that the buyer has seen, with fees, discounts and shipping. Another total is refused
-  //! with `price_changed`.
+  //! The total that the buyer has seen, with fees, discounts and shipping. Required with
+  //! `payment_method`. Another total is refused with `price_changed`.
   std::optional<price> expected_total = {};
   //! If true, nothing is paid if the carrier refuses a parcel. The default is false, but a market
   //! with the safeguards always checks.
@@ -113,10 +114,11 @@ enum class step_kind {
   lease,  ///< have the buyer's quota admit the reservation or a payment; replaces `check_buyer`
   network_lease,  ///< have the quota of the network address admit the reservation
   replace_rival,  ///< cancel an earlier checkout of the same goods, which fills the buyer's quota
+  check_payer,    ///< make sure that another checkout of the same goods is not being paid
 };
 BOOST_DESCRIBE_ENUM(step_kind, hold, release, claim_cart, charge, cancel_charge, complete_cart,
                     place_order, close_cart, take_over, check_buyer, lease, network_lease,
-                    replace_rival)
+                    replace_rival, check_payer)
 
 /// One action of the saga at another entity. The encoded step is the tag of the delivery, so that
 /// the answer can be matched to its step. The payment answers with `report_payment` instead.
@@ -124,7 +126,7 @@ struct step {
   step_kind kind;
   /// The number of the line's `hold` in `state::holds` for hold, release and take_over;
   /// the value of `state::attempt` for claim_cart, check_buyer, charge and cancel_charge;
-  /// the value of `lease_state::number` for lease, network_lease and replace_rival.
+  /// the value of `lease_state::number` for lease, network_lease, replace_rival and check_payer.
   std::uint32_t attempt = 0;
   /// Number of the line (hold, release, take_over) or of the order (place_order).
   std::uint32_t number = 0;
@@ -186,9 +188,12 @@ struct lease_state {
   bool has_asked_network = false;
   std::int64_t declines = 0;
   std::vector<checkout_id> replaced = {};
-  since_format<9, std::int64_t> debit_max = {};  ///< see `quota::lease_answer`
+  since_format<9, std::int64_t> debit_max = {};   ///< see `quota::lease_answer`
+  since_format<10, quota::lease_ref> payer = {};  ///< of the latest step `check_payer`
+  since_format<10, std::vector<quota::lease_ref>> yielded = {};  ///< see `quota::take_lease`
 };
-RESALEHUB_DESCRIBE(lease_state, number, may_pay, has_asked_network, declines, replaced, debit_max)
+RESALEHUB_DESCRIBE(lease_state, number, may_pay, has_asked_network, declines, replaced, debit_max,
+                   payer, yielded)
 
 /// The key is the number of the offer's first line.
 using offers_by_line = std::map<std::uint32_t, offer_id>;
@@ -210,7 +215,7 @@ struct purchase {
   std::optional<user::address> address = {};
   order::terms terms = {};
   std::optional<std::string> email_key = {};  ///< see `start::email_key`
-  since_format<8, quota_facts> quota = {};    ///< set if it was started with the safeguards on
+  since_format<8, quota_facts> quota = {};    ///< empty: it takes no leases
   since_format<9, offers_by_line> other_offers = {};
 };
 RESALEHUB_DESCRIBE_GROUP(purchase, buyer, creation_request, cart, lines, total, started_at, offer,
@@ -381,6 +386,13 @@ struct give_way {
   since_format<8, bool> spares_payment = {};  ///< refuse if the buyer is paying this checkout
 };
 
+/// Sent by another checkout of the same buyer before it pays for some of the same goods. Refused
+/// with payment_pending while a payment of this checkout has no outcome. Otherwise this checkout
+/// keeps its stock, but has to ask the buyer's quota before it pays.
+struct yield_payment {
+  static constexpr std::uint32_t since_format = 10;
+};
+
 /// Sent by an order with a discount that has ended before its items were sent.
 struct report_cancelled {};
 
@@ -445,9 +457,12 @@ struct take_over_finished {
 /// The steps of the phase wait until this step for a lease is answered.
 struct lease_asked {
   step_kind kind;
-  std::optional<checkout_id> rival = {};  ///< for `replace_rival`
+  std::optional<checkout_id> rival = {};          ///< for `replace_rival`
+  since_format<10, quota::lease_ref> payer = {};  ///< for `check_payer`
   static constexpr std::string_view packed_only_if_set[] = {"rival"};
 };
+struct payer_checked {};    ///< The checkout of `lease_state::payer` has yielded.
+struct payment_yielded {};  ///< See `yield_payment`.
 struct lease_granted {
   bool may_pay;
   since_format<9, std::int64_t> debit_max = {};
@@ -528,16 +543,15 @@ struct adopted_open {  ///< The checkout has begun in an earlier market, and goe
   checkout::purchase purchase;
   std::uint64_t first_version = 0;
 };
-using event =
-    std::variant<started, updated, extended, reserving_started, line_held, line_refused,
-                 take_over_started, take_over_finished, reserved, payment_started, cart_claimed,
-                 buyer_check_started, buyer_checked, payment_refused, voiding_started,
-                 payment_captured, cancel_requested, releasing_started, line_released, reopened,
-                 expired, cancelled, step_finished, step_refused, step_retried,
-                 orphan_reservation_released, cart_emptied, completed, charge_started,
-                 payment_resumed, payment_dropped, order_cancelled, clearing_started, decline_noted,
-                 adopted, adopted_open, lease_asked, lease_granted, lease_refused, decline_counted>;
-RESALEHUB_DESCRIBE(lease_asked, kind, rival)
+using event = std::variant<
+    started, updated, extended, reserving_started, line_held, line_refused, take_over_started,
+    take_over_finished, reserved, payment_started, cart_claimed, buyer_check_started, buyer_checked,
+    payment_refused, voiding_started, payment_captured, cancel_requested, releasing_started,
+    line_released, reopened, expired, cancelled, step_finished, step_refused, step_retried,
+    orphan_reservation_released, cart_emptied, completed, charge_started, payment_resumed,
+    payment_dropped, order_cancelled, clearing_started, decline_noted, adopted, adopted_open,
+    lease_asked, lease_granted, lease_refused, decline_counted, payer_checked, payment_yielded>;
+RESALEHUB_DESCRIBE(lease_asked, kind, rival, payer)
 RESALEHUB_DESCRIBE(lease_granted, may_pay, debit_max)
 RESALEHUB_DESCRIBE(lease_refused, why)
 RESALEHUB_DESCRIBE(adopted, id, past, first_version)
@@ -641,7 +655,7 @@ RESALEHUB_PROTOCOL(
     checkout_id, view,
     command_list<client_reply<view, start, update, reserve, extend, complete, cancel>,
                  no_reply<give_way, report_cancelled, expire_reservation, report_payment,
-                          retry_step, receive_answer, adopt>>,
+                          retry_step, receive_answer, adopt, yield_payment>>,
     query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::checkout

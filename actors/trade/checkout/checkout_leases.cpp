@@ -4,6 +4,10 @@
 // quota of the network address is elsewhere, so an ordinary purchase leaves it out: it is asked
 // beforehand only for a large reservation, and later for one that stays unpaid. It is never asked
 // for a payment, so a hoarder cannot stop the purchases of the neighbours.
+//
+// The buyer's quota also keeps two checkouts from paying for the same goods at once. It knows only
+// which leases may pay, because a report of each payment's start and end would burden every
+// purchase. So it names such a lease, and this checkout asks the other one (`check_payer`).
 
 #include <algorithm>
 
@@ -28,7 +32,12 @@ quota::quota_id quota_of_step(const state& s, const context& ctx, step_kind kind
 }
 
 std::int64_t unpaid_pieces_max(const state& s, const context& ctx) {
-  return scale_limit(ctx.settings->safeguards().unpaid_pieces.value, s.purchase.quota->trust);
+  return scale_limit(market::safeguards_in(ctx).unpaid_pieces.value, s.purchase.quota->trust);
+}
+
+/// Returns true if the payment can keep the checkout waiting beyond the end of its reservation.
+bool outlasts_reservation(const state& s) {
+  return s.is_payment_clearing || s.phase == phase::voiding;
 }
 
 quota::lease_terms make_lease_terms(const state& s, const context& ctx) {
@@ -36,12 +45,12 @@ quota::lease_terms make_lease_terms(const state& s, const context& ctx) {
   const auto latest_end = *s.expires_at + (*s.expires_at - s.reserving_since);
   return {.number = s.lease->number,
           .pieces = s.purchase.quota->pieces,
-          .until = s.is_payment_clearing ? ctx.now + clearing_lease_time
-                                         : latest_end + network_lease_delay};
+          .until = outlasts_reservation(s) ? ctx.now + clearing_lease_time
+                                           : latest_end + network_lease_delay};
 }
 
 quota::take_lease make_buyer_lease(const state& s, const context& ctx) {
-  const bool is_paying = s.payment_method.has_value();
+  const bool is_paying = s.payment_method || s.charge;
   // A buyer who pays at once gets more attempts, but a declined card reserves stock, too.
   quota::take_lease wanted{.terms = make_lease_terms(s, ctx),
                            .pieces_max = unpaid_pieces_max(s, ctx),
@@ -50,6 +59,7 @@ quota::take_lease make_buyer_lease(const state& s, const context& ctx) {
                            .is_paying = is_paying && s.purchase.total.amount > 0,
                            .replaced = s.lease->replaced};
   wanted.terms.declines = s.lease->declines;
+  wanted.yielded = s.lease->yielded;
   wanted.terms.amount = s.purchase.total.amount;
   wanted.debits_max = scale_limit(quota::newcomer_debits_max, s.purchase.quota->trust);
   if (s.purchase.cart) wanted.terms.goods.push_back(quota::hash_of_goods(*s.purchase.cart));
@@ -92,6 +102,8 @@ std::int64_t count_pieces(const start& c) {
 }
 
 send make_lease_effect(const state& s, const context& ctx, const step& which) {
+  if (which.kind == step_kind::check_payer)
+    return send_to(s.lease->payer->by, yield_payment{}, packed(which));
   if (which.kind == step_kind::replace_rival)
     return send_to(s.lease->replaced.back(),
                    give_way{.buyer = s.purchase.buyer,
@@ -103,15 +115,13 @@ send make_lease_effect(const state& s, const context& ctx, const step& which) {
       send_to(quota_of_step(s, ctx, which.kind),
               is_of_buyer ? make_buyer_lease(s, ctx) : make_network_lease(s, ctx), packed(which));
   // Saves a purchase the idempotency record. A lease that a late repetition takes soon expires.
-  out.is_idempotent = is_of_buyer && !s.is_payment_clearing;
+  out.is_idempotent = is_of_buyer && !outlasts_reservation(s);
   return out;
 }
 
 // -- taking leases --------------------------------------------------------------------------------
 
-bool saga::needs_leases() const {
-  return current_.purchase.quota && market::safeguards_in(ctx_) != nullptr;
-}
+bool saga::needs_leases() const { return current_.purchase.quota.has_value(); }
 
 bool saga::is_too_large_to_wait() const {
   return needs_leases() && current_.purchase.quota->pieces > unpaid_pieces_max(current_, ctx_);
@@ -125,6 +135,7 @@ void saga::ask_for_lease(step_kind kind, std::optional<checkout_id> rival) {
 void saga::on_lease_answer(const step& done, const receive_answer& c) {
   if (current_.release_target == release_target::cancelled)
     return release_reserved_stock(release_target::cancelled);
+  if (done.kind == step_kind::check_payer) return on_check_payer_answer(c);
   if (done.kind == step_kind::replace_rival) {
     // A rival that was paid or has expired meanwhile has made room as well.
     if (!c.refused || c.refused->code == code::checkout_completed ||
@@ -136,6 +147,10 @@ void saga::on_lease_answer(const step& done, const receive_answer& c) {
   auto answer = reply_to_sent<quota::take_lease>(c);
   if (!answer) return on_lease_refused(answer.problem());
   const bool is_of_buyer = done.kind == step_kind::lease;
+  if (answer->payer) {
+    add_event(lease_asked{.kind = step_kind::check_payer, .payer = answer->payer});
+    return send_pending_steps();
+  }
   if (answer->rival) return ask_for_lease(step_kind::replace_rival, answer->rival);
   if (answer->refusal)
     return on_lease_refused(
@@ -148,14 +163,26 @@ void saga::on_lease_answer(const step& done, const receive_answer& c) {
   send_pending_steps();
 }
 
+/// Any other refusal comes from a checkout that no longer exists, and so cannot pay.
+void saga::on_check_payer_answer(const receive_answer& c) {
+  if (c.refused && c.refused->code == code::payment_pending)
+    return on_lease_refused(
+        problem{code::payment_pending, "You are already paying for this in another checkout."}
+            .with("reason", "other_checkout")
+            .with("checkout_id", to_text(current_.lease->payer->by)));
+  add_event(payer_checked{});
+  ask_for_lease(step_kind::lease);
+}
+
 void saga::on_lease_refused(problem why) {
   if (current_.phase == phase::awaiting_payment) return refuse_payment(std::move(why));
   add_event(lease_refused{std::move(why)});
   release_reserved_stock(release_target::open);
 }
 
-/// A debit keeps the stock reserved for days. The saga does not wait for the answer.
-void saga::renew_lease_for_clearing() {
+/// A debit keeps the stock reserved for days, and so can a capture that the provider does not
+/// answer. The saga does not wait for the quota's answer.
+void saga::renew_lease_until_outcome() {
   if (current_.lease)
     add_effect(make_lease_effect(current_, ctx_,
                                  {.kind = step_kind::lease, .attempt = current_.lease->number}));
@@ -206,7 +233,7 @@ void saga::count_decline(const std::string& decline_code) {
       send_to(quota_of_step(current_, ctx_, step_kind::network_lease), quota::count_decline{}));
   add_effect(send_to(
       quota::of_market(ctx_.parts),
-      quota::count_decline{.alert_at = ctx_.settings->safeguards().declines_per_hour.value}));
+      quota::count_decline{.alert_at = market::safeguards_in(ctx_).declines_per_hour.value}));
 }
 
 }  // namespace resalehub::checkout

@@ -20,7 +20,7 @@
 /// attempt. Only the latest reservation can take over others, so two checkouts never wait for each
 /// other.
 ///
-/// With the safeguards, a reservation begins with a lease at the buyer's quota
+/// A reservation begins with a lease at the buyer's quota
 /// (checkout_leases.cpp).
 ///
 /// Every phase that waits has its unanswered steps in `state::pending_steps`; the next phase begins
@@ -79,7 +79,7 @@ problem payment_pending_problem();
 
 /// Returns the pieces that count against `unpaid_pieces`.
 std::int64_t count_pieces(const start& c);
-/// Returns the command of a step `lease`, `network_lease` or `replace_rival`.
+/// Returns the command of a step `lease`, `network_lease`, `replace_rival` or `check_payer`.
 send make_lease_effect(const state& s, const context& ctx, const step& which);
 
 /// Builds one decision of a checkout. Each event is applied to `current_state()` as soon as it is
@@ -154,10 +154,11 @@ class saga {
   bool is_too_large_to_wait() const;
   void ask_for_lease(step_kind kind, std::optional<checkout_id> rival = {});
   void on_lease_answer(const step& done, const receive_answer& c);
+  void on_check_payer_answer(const receive_answer& c);
   void on_lease_refused(problem why);
   void end_unneeded_lease(const step& done);
   void end_leases();
-  void renew_lease_for_clearing();
+  void renew_lease_until_outcome();
   void count_decline(const std::string& decline_code);
   /// Sets the timer for the end of the reservation, or for an earlier lease of the network address.
   void set_hold_timer(instant network_lease_at);

@@ -39,7 +39,8 @@ std::optional<coupon_counter::budget_claim> budget_claim_of(const coupon_limit& 
   for (std::size_t n = 0; n < contents.coupons.size(); ++n)
     if (const auto& used = contents.coupons[n];
         used.rules.code.value == limit.code && !used.seller_id)
-      return {{.discount = price_of(contents).coupons[n].amount.amount,
+      return {{.discount = rough_worth(price_of(contents).coupons[n].amount,
+                                       guards->budget_currency.value_or(contents.total.currency)),
                .budget = guards->coupon_budget}};
   return std::nullopt;
 }

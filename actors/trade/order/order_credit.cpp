@@ -47,14 +47,16 @@ bool does_buyer_pay_return(const state& s) {
   return s.latest_return && s.latest_return->postage_paid_by == postage_payer::buyer;
 }
 
-send draw_on_credit(const user_id& person, const balance::use_credit& use, std::string tag = {}) {
+send draw_on_credit(const draft& d, const user_id& person, balance::use_credit use,
+                    std::string tag = {}) {
+  use.currency = balance::currency_of_credit(d.s.details.total.currency, d.ctx.format);
   return send_to(balance::derive_id(person), use, std::move(tag));
 }
 
 void start_request(draft& d, credit_request request, credit_purpose purpose, std::int64_t price) {
   const auto& sold = d.s.details;
   request.number = d.s.version;
-  d.add_effect(draw_on_credit(request.is_for_buyer ? sold.buyer : sold.seller,
+  d.add_effect(draw_on_credit(d, request.is_for_buyer ? sold.buyer : sold.seller,
                               {.purpose = purpose, .amount = request.amount, .label_price = price},
                               std::to_string(request.number)));
   auto credit = credit_of(d.s);
@@ -153,7 +155,7 @@ void charge_seller(const state& before, draft& d, std::int64_t released) {
       std::get<send>(d.made.effects.back()).is_idempotent = true;
   } else if (released > 0) {
     d.add_effect(
-        draw_on_credit(sold.seller, {.purpose = credit_purpose::refund, .amount = -released}));
+        draw_on_credit(d, sold.seller, {.purpose = credit_purpose::refund, .amount = -released}));
   }
 }
 
@@ -184,7 +186,7 @@ result<bool> ask_for_credit(draft& d, const command& c) {
   if (credit_of(d.s).asked) {
     TRY_VOID(join_request(d, *step));
   } else if (step == credit_step::cancel) {
-    request.amount = balance::estimated_payment_fee(refundable(d.s));
+    request.amount = balance::estimated_payment_fee({refundable(d.s), d.s.details.total.currency});
     request.reason = std::get<cancel>(c).reason;
     start_request(d, std::move(request), credit_purpose::cancellation, 0);
   } else {
@@ -224,7 +226,7 @@ std::optional<credit_request> take_credit_answer(draft& d, const receive_answer&
 
 void give_back_cancellation(draft& d, const credit_request& granted) {
   d.add_effect(draw_on_credit(
-      d.s.details.buyer, {.purpose = credit_purpose::cancellation, .amount = -granted.amount}));
+      d, d.s.details.buyer, {.purpose = credit_purpose::cancellation, .amount = -granted.amount}));
 }
 
 refusal handle(draft& d, const ask_for_credit_again&) {
@@ -299,8 +301,8 @@ void update_credit(const state& before, draft& d) {
   charge_seller(before, d, spent + (credit.asked ? 0 : release_excess(credit.of_seller, at_risk)));
   if (credit.asked) return store_credit(d, credit);
   if (const auto released = release_excess(credit.of_buyer, unpaid_return_labels(d.s)))
-    d.add_effect(
-        draw_on_credit(d.s.details.buyer, {.purpose = credit_purpose::label, .amount = -released}));
+    d.add_effect(draw_on_credit(d, d.s.details.buyer,
+                                {.purpose = credit_purpose::label, .amount = -released}));
 
   const auto missing = credit.is_awarded ? 0 : at_risk - credit.of_seller;
   const bool must_ask = missing > 0 && !credit.unsent.empty() && !credit.is_refused;

@@ -10,6 +10,7 @@
 #include "actors/accounts/payout_hold.hpp"
 #include "base/data_format.hpp"
 #include "base/described.hpp"
+#include "base/money.hpp"
 #include "base/time.hpp"
 #include "base/type_traits.hpp"
 
@@ -19,8 +20,9 @@ namespace resalehub::order {
 struct frozen_safeguards {
   std::int64_t postage_without_fee = 0;
   std::int64_t coupon_budget = 0;
+  since_format<10, currency> budget_currency = {};  ///< empty: that of the purchase
 };
-RESALEHUB_DESCRIBE(frozen_safeguards, postage_without_fee, coupon_budget)
+RESALEHUB_DESCRIBE(frozen_safeguards, postage_without_fee, coupon_budget, budget_currency)
 
 struct terms {
   /// The seller's fee, in hundredths of a percent, for the lines without `sale_line::fees`.
@@ -34,7 +36,7 @@ struct terms {
   std::optional<balance::first_sales_hold> first_sales = {};
   /// The listings have no way of delivery. It is set only if the order has an address all the same.
   bool is_delivery_arranged = false;
-  since_format<8, frozen_safeguards> safeguards = {};  ///< empty: they were off
+  since_format<8, frozen_safeguards> safeguards = {};  ///< empty: not agreed
   /// The buyer can recall the payment for this long after the purchase, so the earning waits.
   since_format<8, milliseconds> recall_ms = {};
   since_format<8, bool> has_vat_record = {};        ///< set by the order; see vat_record.hpp

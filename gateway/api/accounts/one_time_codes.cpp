@@ -190,9 +190,8 @@ handler_result verify_code(request_context& context, const code_entry& entry) {
 /// the reader's address. It need not name the address, because every later one is verified.
 handler_result verify_by_link(request_context& context, const verification_link_body& body) {
   const auto& shared = context.services();
-  const auto settings = shared.settings();
-  if (check_link_secret({shared.keys, settings->safeguards()}, context.user(), body.secret.value,
-                        shared.now()) != link_validity::valid)
+  if (check_link_secret(shared.keys, context.user(), body.secret.value, shared.now()) !=
+      link_validity::valid)
     co_return problem{code::forbidden, "This link has expired, or belongs to another account."};
   CO_TRY(account, co_await fetch_credentials(context, context.user()));
   // A used link must not give another fresh proof.
@@ -237,7 +236,6 @@ handler_result send_code_to_owner(const request_context& context, code_purpose p
 task<void> send_verification_link(const request_context& context, const user_id& account,
                                   const user::profile& profile) {
   const auto& shared = context.services();
-  if (!shared.settings()->safeguards().on) co_return;
   // The mail counts among the codes for its address, although no `otp_id` can redeem it.
   const auto recipient =
       recipient_of(context, {.purpose = code_purpose::sign_up, .address = profile.email.value});

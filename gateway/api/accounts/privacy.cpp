@@ -3,7 +3,6 @@
 #include "actors/catalog/vacation.hpp"
 #include "actors/market/active_settings.hpp"
 #include "gateway/api/accounts/export_archive.hpp"
-#include "gateway/api/shared/safeguards_in_force.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/market_gate.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -43,7 +42,7 @@ handler_result request_deletion(request_context& context) {
     co_return problem{code::money_open, "You have open orders, reservations or money."}.with(
         "ids", std::move(ids));
   // Otherwise a seller could leave before the hold of the payouts, and sign up again.
-  if (safeguards_in_force(context) && context.services().settings()->duties().seller_report.on) {
+  if (context.services().settings()->duties().seller_report.on) {
     CO_TRY(tax, co_await context.call(tax_record::derive_id(person), tax_record::read{}));
     if (!tax.has_data && !tax.reported_years.empty())
       co_return problem{code::invalid_transition,

@@ -109,7 +109,7 @@ task<std::optional<problem>> take_form_permit(const request_context& context, st
   // All visitors share one space of idempotency keys, so the body is part of the id.
   if (!context.key.empty())
     request.id = derive_request_id(to_text(id), context.row.at.pattern, context.key,
-                                   std::to_string(context.fingerprint));
+                                   std::to_string(context.in_format9.fingerprint));
   const auto taken = co_await context.call(std::move(request));
   if (taken) co_return std::nullopt;
   if (taken.problem().code != code::rate_limited) co_return taken.problem();
@@ -120,7 +120,6 @@ task<std::optional<problem>> take_form_permit(const request_context& context, st
 
 task<std::optional<problem>> check_proof_of_work(const request_context& context) {
   const auto safeguards = context.services().settings()->safeguards();
-  if (!safeguards.on) co_return std::nullopt;
   if (const auto payload = context.request.field("altcha")) {
     const auto work = read_solved_work(context.services(), std::string{*payload});
     if (!work) co_return work_problem("invalid");
@@ -142,7 +141,7 @@ api_resource proof_of_work_routes() {
   return {
       .name = "Proof of work",
       .description =
-          "With the safeguards, sign-ups and visitors' forms beyond a normal rate are refused with "
+          "Sign-ups and visitors' forms beyond a normal rate are refused with "
           "`work_required`. Solve a challenge, and repeat the request with the header `Altcha`.",
       .example_values = R"({
             "algorithm": "PBKDF2/SHA-256", "cost": 250, "keyLength": 32, "keyPrefix": "000",

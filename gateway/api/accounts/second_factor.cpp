@@ -228,7 +228,7 @@ std::vector<route> second_factor_routes() {
        .caller = access::staff,
        .handler = confirm_proof,
        .responses = {json_response_spec<empty_body>()},
-       .needs_proof_with_safeguards = true},
+       .needs_proof_from_staff = true},
       with_fresh_proof(reset_route("/v1/admin/users/{id}/reset-second-factor")),
       admin_route(reset_route("/admin/users/{id}/reset-second-factor")),
   };

@@ -49,6 +49,9 @@ std::vector<route> sign_in_routes();
 
 // -- sign_up.cpp ----------------------------------------------------------------------------------
 
+/// Returns true if a sign-up by password needs a code. Only the reader of an address's mail can
+/// then learn that the address has an account.
+bool sign_up_needs_code(const gateway_services& shared);
 /// Checks a sign-up against the safeguards and the hooks, and sets the screening of its name.
 /// Returns the id for the new account.
 task<result<user_id>> admit_account(request_context& context, std::string_view key,
@@ -86,7 +89,7 @@ success_response_spec code_sent_response_spec();
 /// Sends a code to the e-mail address or the phone of the account, and responds with 202.
 handler_result send_code_to_owner(const request_context& context, code_purpose purpose,
                                   code_channel channel, const user::credentials& account);
-/// Mails the link that verifies the address of a new account, if the safeguards are on. A failure
+/// Mails the link that verifies the address of a new account. A failure
 /// is only logged, because the person can also request a code.
 task<void> send_verification_link(const request_context& context, const user_id& account,
                                   const user::profile& profile);

@@ -19,7 +19,6 @@ scan scan_of_throwaway_domains(const request_context& context) {
 
 task<std::optional<problem>> check_not_throwaway(const request_context& context,
                                                  std::string_view email) {
-  if (!context.services().settings()->safeguards().on) co_return std::nullopt;
   auto domain = email.substr(email.find('@') + 1);
   auto bucket = scan_of_throwaway_domains(context);
   bucket.from = row_key::ascending(bucket_of_domain(domain));

@@ -3,7 +3,6 @@
 #include "actors/market/active_settings.hpp"
 #include "actors/trade/sale_terms.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
-#include "gateway/api/shared/safeguards_in_force.hpp"
 #include "gateway/api/shared/screening.hpp"
 #include "gateway/routing/authentication.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -11,13 +10,13 @@
 namespace resalehub {
 namespace {
 
-/// Returns the country that the bidder names. With the safeguards, the saved addresses stand in.
+/// Returns the country that the bidder names, or else those of the saved addresses.
 task<result<std::vector<std::string>>> read_bidder_countries(const request_context& context) {
   CO_TRY(named, read_buyer_country(context));
   std::vector<std::string> countries;
   if (!named.empty()) {
     countries.push_back(std::move(named));
-  } else if (safeguards_in_force(context)) {
+  } else {
     CO_TRY(saved, co_await context.call(context.user(), user::list_addresses{}));
     for (const auto& one : saved.data) countries.push_back(one.address.country.value);
   }
@@ -54,6 +53,12 @@ handler_result relay_as_bidder(request_context& context, const Body& body) {
   CO_TRY_VOID(co_await admit_bidder(context));
   command.is_admitted = true;
   co_return co_await context.relay_to_path<Command, listing::protocol>(command);
+}
+
+handler_result place_bid(request_context& context, const auctions::bid_body& body) {
+  const auctions::wanted_bid wanted{.maximum = body.maximum,
+                                    .listing_version = body.listing_version.value};
+  co_return co_await relay_as_bidder<auctions::place_bid>(context, wanted);
 }
 
 handler_result offer_to_next_bidder(request_context& context,
@@ -94,7 +99,7 @@ api_resource auction_routes() {
       .name = "country",
       .description =
           "The country to deliver to, such as `DE`. It is checked at your first bid. "
-          "With the safeguards, the default is any of your saved addresses."};
+          "The default is any of your saved addresses."};
   api_resource resource{
       .name = "Auctions",
       .description =
@@ -105,7 +110,7 @@ api_resource auction_routes() {
       .example_values = R"({
         "title": "City bicycle, 28 inches", "status": "running", "reserve_status": "none",
         "duration_s": 604800, "extension_s": 120, "payment_s": 172800, "reserve": null,
-        "buy_now_price": null, "buyer_fee": null, "listing_version": null, "terms": null,
+        "buy_now_price": null, "buyer_fee": null, "listing_version": 4, "terms": null,
         "next_price": null, "offer_id": null, "bids": 1, "leader": 1, "bidder": 1, "number": 1,
         "end_reason": null, "is_second_chance": null, "display_name": "Mara",
         "is_leading": true, "allowed_actions": ["place_bid"]
@@ -139,9 +144,11 @@ api_resource auction_routes() {
            .summary = "Places a bid, or raises yours.",
            .description = "A bid binds. The same `maximum` again changes nothing, so you can "
                           "retry. One below `minimum_bid` is refused with `price_changed`, and a "
-                          "`listing_version` from before an edit with `version_conflict`.",
+                          "`listing_version` from before an edit with `version_conflict`. While an "
+                          "edit waits for a moderator, `invalid_transition` has the reason "
+                          "`edit_in_review`.",
            .parameters = {country},
-           .handler = with_body<relay_as_bidder<auctions::place_bid, auctions::bid_body>>,
+           .handler = with_body<place_bid>,
            .responses = {json_response_spec<auctions::view>()},
            .problems = {code::invalid_transition, code::price_changed, code::currency_mismatch,
                         code::forbidden, code::user_blocked, code::too_much_reserved,
@@ -157,7 +164,7 @@ api_resource auction_routes() {
           {.at = {post, "/v1/listings/{id}/auction/buy-now"},
            .open_to = circle::buyers,
            .summary = "Wins an auction without bids at its `buy_now_price`.",
-           .description = "With the safeguards, you have the time of a checkout's reservation to "
+           .description = "You have the time of a checkout's reservation to "
                           "pay. After it, the auction goes on.",
            .parameters = {country},
            .handler = with_body<relay_as_bidder<auctions::buy_now, auctions::buy_now_body>>,
@@ -167,9 +174,9 @@ api_resource auction_routes() {
            .scope = "offers"},
           {.at = {post, "/v1/listings/{id}/auction/offer-to-next"},
            .summary = "Offers an unpaid or unsold item to the highest remaining bidder.",
-           .description = "Send the `maximum` of the next bid as `price`. Without one, the price "
-                          "is `next_price`: as if the people who have not paid had never bid. "
-                          "Either can be below the reserve. The bidder need not buy.",
+           .description = "The price is that bidder's maximum, unless you send a lower `price`. "
+                          "The lowest is `next_price`: as if the people who have not paid had "
+                          "never bid. Either can be below the reserve. The bidder need not buy.",
            .handler = with_optional_body<offer_to_next_bidder>,
            .responses = {json_response_spec<auctions::view>()},
            .problems = {code::invalid_transition, code::currency_mismatch},

@@ -1,8 +1,8 @@
 #include "gateway/api/catalog/mixed_search.hpp"
 
 #include <set>
+#include "actors/market/active_settings.hpp"
 #include "gateway/api/catalog/listing_search.hpp"
-#include "gateway/api/shared/safeguards_in_force.hpp"
 
 namespace resalehub {
 namespace {
@@ -32,8 +32,7 @@ bool wants_mixed_page(const request_context& context, const search::request& wan
   const bool is_by_newest = wanted.sort == last_published || wanted.sort == last_created ||
                             (wanted.sort == relevance && !has_words);
   if (!is_by_newest || wanted.criteria.seller_id) return false;
-  const auto guards = safeguards_in_force(context);
-  return guards && guards->mixed_pages;
+  return context.services().settings()->safeguards().mixed_pages;
 }
 
 /// Collects one page from the hits of several searches.

@@ -27,10 +27,6 @@ task<result<room::subject>> room_subject_for_listing(request_context& context,
   if (existing.problem().code != code::not_found) co_return std::move(existing).problem();
   CO_TRY(quote, co_await fetch_quote_to_contact_seller(context, listing));
   subject.seller = quote.seller_id;
-  if (limits_contacts(context.loop)) co_return subject;
-  const auto limit =
-      take_rate_limit_permit(context.loop, rate_class::room_opening, to_text(context.user()));
-  if (!limit.allowed) co_return rate_limited_problem(limit);
   co_return subject;
 }
 
@@ -107,6 +103,10 @@ handler_result list_rooms(request_context& context) {
 handler_result post_message(request_context& context, const room::post_body& body) {
   CO_TRY(id, context.path_id<room_id>());
   request_envelope request = context.request_to(id, room::post{});
+  // `client_msg_id` gives the message its own identity, so the Idempotency-Key is the second one.
+  if (request.second_identity)
+    request.second_identity =
+        request_identity{.id = request.id, .fingerprint = request.fingerprint};
   CO_TRY(response,
          co_await post_to_room(context.loop, author_of(context), std::move(request), body));
   auto out = json_response(response.replayed ? 200 : 201, std::move(response.reply));
@@ -129,8 +129,8 @@ handler_result change_chat_message(request_context& context, std::optional<std::
 struct text_check {
   //! The signs of danger that a recipient would be warned about.
   danger_signs warnings;
-  //! The words for which the text would wait for a moderator. Absent if there are none.
-  since_format<9, std::vector<std::string>> held_words = {};
+  //! The words for which the text would wait for a moderator. Null if there are none.
+  std::optional<std::vector<std::string>> held_words = {};
 };
 RESALEHUB_DESCRIBE(text_check, warnings, held_words)
 

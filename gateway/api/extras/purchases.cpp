@@ -5,10 +5,10 @@
 #include "actors/extras/allowance.hpp"
 #include "actors/extras/extra.hpp"
 #include "actors/extras/prices.hpp"
+#include "actors/market/active_settings.hpp"
 #include "actors/money/balance.hpp"
 #include "gateway/api/accounts/sign_in.hpp"
 #include "gateway/api/money/declines.hpp"
-#include "gateway/api/shared/safeguards_in_force.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -288,7 +288,7 @@ api_resource extra_routes() {
                .caller = access::administrator,
                .problems = {code::invalid_transition},
                .example_values = R"({"status": "revoked", "end_reason": "staff"})",
-               .needs_proof_with_safeguards = true,
+               .needs_proof_from_staff = true,
                .moves_money = true,
                .since_format = 8}),
       }};

@@ -173,6 +173,7 @@ task<checklist_item> backups_item(const gateway_services& shared, const service_
     add_failed_check(out, health.services.of(connections::service::backups).refused_entry);
     co_return out;
   }
+  out.lacks_if(is_live_default(shared.current().backup_location), "local_backups");
   backup_state found;
   const auto read = [&] { found = shared.ports.read_backups(); };
   co_await shared.verify_thread->run(read);
@@ -225,8 +226,7 @@ checklist_item duties_item(const market::active_settings& settings) {
   out.lacks_if(!duties.seller_kinds.on && settings.has_checkout(), "seller_kinds");
   out.lacks_if(!duties.notices.on, "notices");
   out.lacks_if(!duties.seller_report.on && settings.has_checkout(), "seller_report");
-  out.lacks_if(!duties.keeps_vat_records() && settings.has_checkout() && settings.safeguards().on,
-               "vat_records");
+  out.lacks_if(!duties.keeps_vat_records() && settings.has_checkout(), "vat_records");
   const auto& invoices = duties.invoices;
   out.lacks_if(!invoices.on && !invoices.declined.value_or(false) && takes_payments(settings),
                "invoices");
@@ -242,13 +242,12 @@ std::vector<std::string> find_recommendations(const gateway_services& shared,
   std::vector<std::string> codes;
   const bool is_live = payment_mode_of(set).is_live();
   const auto& safeguards = settings.safeguards();
-  if (!safeguards.on) codes.emplace_back("no_safeguards");
-  if (!safeguards.on || !safeguards.staff_second_factor) codes.emplace_back("no_second_factor");
+  if (!safeguards.staff_second_factor) codes.emplace_back("no_second_factor");
   if (is_live && settings.has_checkout() && !order_terms_in_force(shared).first_sales)
     codes.emplace_back("no_first_sales_hold");
   if (!find_plain_urls(set).empty() && std::ranges::count(*set.allow_unsafe, "plain_urls") == 0)
     codes.emplace_back("plain_urls");
-  if (is_live && *set.stage == "development") codes.emplace_back("development_stage");
+  if (is_live && !find_unsafe_settings(set).empty()) codes.emplace_back("unsafe_options");
   return codes;
 }
 

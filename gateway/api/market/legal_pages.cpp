@@ -138,7 +138,7 @@ api_resource legal_page_routes() {
            .handler = with_body<publish_legal_page>,
            .responses = {json_response_spec<formatted_legal_page>(201)},
            .problems = {code::limit_exceeded},
-           .needs_proof_with_safeguards = true},
+           .needs_proof_from_staff = true},
           {.at = {post, "/v1/me/consents"},
            .summary = "Records your consent to a revision of a page.",
            .description = "A repetition keeps the time of the first consent.",

@@ -122,16 +122,30 @@ std::vector<field_problem> find_unpayable_extras(const market::market_settings& 
   return errors;
 }
 
-/// Refuses what the safeguards of `document` forbid, and what would lock its author out.
+/// Refuses what would lock the author out, or leave real money without the safeguards.
 std::optional<problem> check_safeguards(const request_context& context,
                                         const market::market_settings& document,
                                         const market::market_settings& stored) {
   const auto& shared = context.services();
-  const auto after = document.safeguards.value_or(shared.ports.settings.defaults()->safeguards());
-  if (!after.on) return std::nullopt;
+  const auto current = shared.settings();
+  const auto is_lifted = [](const auto& one) { return one.safeguards && !one.safeguards->on; };
+  // A stored choice does not count with real money, and does not stop other changes.
+  if (current->has_real_money() && is_lifted(document) && !is_lifted(stored))
+    return market::refuse_settings(
+        {{"/safeguards/on", code::validation_failed, "must be true in a market with real money"}});
+  const auto after = market::safeguards_in_force(
+      document.safeguards, current->policy_of_safeguards(), document.currency);
   if (document.safeguards && after.staff_second_factor && context.row.is_for_staff() &&
       !has_proved_factor(shared, context.rights))
     return second_factor_problem();
+  return std::nullopt;
+}
+
+std::optional<problem> check_changes(const request_context& context,
+                                     const market::market_settings& document,
+                                     const market::market_settings& stored) {
+  const auto& shared = context.services();
+  TRY_VOID(check_safeguards(context, document, stored));
   TRY_VOID(check_new_vat_number(document, stored));
   // Prices that are stored already do not stop other changes.
   if (document.extras != stored.extras || document.currencies != stored.currencies ||
@@ -163,16 +177,19 @@ handler_result save_settings(request_context& context, const market::market_sett
     co_return version_conflict(latest.revision);
   if (restored.value_or(0) > latest.revision)
     co_return problem{code::validation_failed, "`restored` names a revision that does not exist."};
-  // An old client and an old revision have no safeguards, and must not turn them off.
+  // A document that leaves out the safeguards must not change them.
   auto document = sent;
   if (!document.safeguards) document.safeguards = latest.document.safeguards;
-  // Nor must they open a closed market.
+  // Nor must it open a closed market.
   if (!document.membership) document.membership = latest.document.membership;
   if (!document.terms) document.terms = latest.document.terms;
   if (!document.paid_clicks) document.paid_clicks = latest.document.paid_clicks;
   // Going back neither repeats nor withdraws an announcement.
   if (restored) document.next_fees = latest.document.next_fees;
-  CO_TRY_VOID(check_safeguards(context, document, latest.document));
+  if (auto& guards = document.safeguards; guards && guards->currency == document.currency &&
+                                          !has_format<10>(ports.entities.cluster_format()))
+    guards->currency.reset();
+  CO_TRY_VOID(check_changes(context, document, latest.document));
   market::save command{.document = document,
                        .changed = market::changed_members(latest.document, document),
                        .restored = restored};
@@ -202,9 +219,12 @@ handler_result preview_settings(request_context& context, const market::market_s
   if (auto refusal = check_whole_document(document)) co_return *std::move(refusal);
   const auto current = context.services().settings();
   auto shown = document;
-  if (!shown.safeguards) shown.safeguards = current->safeguards();
-  const market::active_settings draft{std::move(shown), current->revision(),
-                                      current->has_payments()};
+  if (!shown.safeguards) shown.safeguards = current->document().safeguards;
+  const market::active_settings draft{std::move(shown),
+                                      current->revision(),
+                                      current->has_payments(),
+                                      {},
+                                      current->policy_of_safeguards()};
   co_return json_response(200, market::storefront_of(draft));
 }
 
@@ -264,7 +284,7 @@ route replace_route(std::string_view pattern, std::vector<code> problems) {
           .responses = {json_response_spec<market::market_settings>()},
           .problems = std::move(problems),
           .has_version = true,
-          .needs_proof_with_safeguards = true};
+          .needs_proof_from_staff = true};
 }
 
 route preview_route(std::string_view pattern) {
@@ -309,7 +329,7 @@ api_resource market_routes() {
                .handler = restore_settings,
                .responses = {json_response_spec<market::market_settings>()},
                .problems = {code::version_required, code::invalid_transition},
-               .needs_proof_with_safeguards = true},
+               .needs_proof_from_staff = true},
               {.at = {get, "/v1/admin/market/presets"},
                .summary = "Lists the built-in trees of categories, and the built-in synonyms.",
                .caller = access::administrator,

@@ -55,7 +55,7 @@ struct storefront {
   std::optional<delivery_table> delivery;
   //! The legal duties that the market has turned on.
   legal_duties duties;
-  safeguard_settings safeguards;            //!< The safeguards that apply.
+  safeguard_settings safeguards;            //!< The values in force, in the main currency.
   std::optional<announced_fees> next_fees;  //!< Set if the owner has announced other fees.
   public_modules modules;
 };
@@ -73,6 +73,13 @@ struct own_texts {
 RESALEHUB_DESCRIBE(own_texts, language, texts)
 
 storefront storefront_of(const active_settings& settings);
+
+/// Returns true if only members may look at the market, and the owner has not made the page with
+/// this id public. A page that does not exist counts as private, so that visitors cannot guess ids.
+bool is_private_page(const active_settings& settings, std::string_view id);
+bool leads_to_private_page(const active_settings& settings, const footer_link& link);
+/// Returns the storefront for people who may not look: without the front page and private pages.
+storefront visitor_storefront_of(const active_settings& settings);
 
 /// Returns the path at which the public listener serves a picture of the settings.
 inline std::string picture_path(const picture_hash& hash) {

@@ -10,8 +10,8 @@ namespace {
 
 //! How much the market advances to a person, and their limits as a payer.
 struct credit_view {
-  //! The most that the market advances, in minor units of its main currency. Null without the
-  //! safeguards.
+  //! The most that the market advances, in minor units of its main currency. Null if the
+  //! limit is lifted.
   std::optional<std::int64_t> limit;
   balance::used_credit used;
   quota::payment_limits payments;
@@ -27,7 +27,7 @@ handler_result respond_with_credit(request_context& context, result<user_id> per
   CO_TRY(payments, std::move(both.second));
   const auto guards = context.services().settings()->safeguards();
   credit_view shown{.limit = {}, .used = std::move(used), .payments = std::move(payments)};
-  if (guards.on) shown.limit = guards.credit.value;
+  if (guards.credit.value < money_amount_max) shown.limit = guards.credit.value;
   co_return json_response(200, std::move(shown));
 }
 
@@ -42,7 +42,7 @@ api_resource credit_routes() {
   using enum http_method;
   return {.name = "Credit",
           .description =
-              "With the safeguards, the market advances a person at most `limit` for labels and "
+              "The market advances a person at most `limit` for labels and "
               "advertising, and bears at most `limit` of the costs that they cause. Amounts are "
               "minor units.",
           .path_parameters = {{"id", "The id of the person."}},

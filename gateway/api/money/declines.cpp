@@ -5,7 +5,6 @@
 #include "actors/market/active_settings.hpp"
 #include "actors/money/payment.hpp"
 #include "gateway/api/accounts/sign_in.hpp"
-#include "gateway/api/shared/safeguards_in_force.hpp"
 
 namespace resalehub {
 namespace {
@@ -35,9 +34,7 @@ std::int64_t daily_declines_max(const request_context& context) {
 }
 
 task<result<done>> check_recent_declines(const request_context& context) {
-  const auto guards = safeguards_in_force(context);
   const auto per_day = daily_declines_max(context);
-  if (per_day == 0 && !guards) co_return done{};
   const auto during_attack = scale_limit(declines_during_attack, context.rights.trust);
   // A deposed leader can only lack the last few declines, so the scan needs no proof.
   const scan recent{.index = payment::declines_index(context.user()),
@@ -48,8 +45,8 @@ task<result<done>> check_recent_declines(const request_context& context) {
   CO_TRY(rows, co_await context.read_rows(recent));
   if (per_day > 0 && std::ssize(rows) >= per_day)
     co_return quota::too_many_declines_problem(per_day);
-  if (!guards || std::ssize(rows) < during_attack) co_return done{};
-  const auto per_hour = guards->declines_per_hour.value;
+  if (std::ssize(rows) < during_attack) co_return done{};
+  const auto per_hour = context.services().settings()->safeguards().declines_per_hour.value;
   const auto network = quota::of_network(client_info_of_request(context).device, context.parts());
   CO_TRY_VOID(co_await check_hourly_declines(
       context, network, (per_hour + networks_per_attack - 1) / networks_per_attack));

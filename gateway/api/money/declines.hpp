@@ -10,7 +10,7 @@ namespace resalehub {
 /// Returns how many declines a buyer may have in 24 hours, or 0 if there is no limit.
 std::int64_t daily_declines_max(const request_context& context);
 
-/// Fails with limit_exceeded if the caller has had that many declines. With the safeguards, a
+/// Fails with limit_exceeded if the caller has had that many declines. A
 /// caller with repeated declines gets rate_limited while the network address or the market has too
 /// many.
 task<result<done>> check_recent_declines(const request_context& context);

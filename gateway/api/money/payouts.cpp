@@ -96,7 +96,7 @@ handler_result read_payout_terms(request_context& context) {
                      .first_sales = holds.first_sales,
                      .hold_ms = holds.hold_ms};
   const auto settings = context.services().settings();
-  shown.holds_until_completed |= settings->safeguards().on;
+  shown.holds_until_completed |= settings->safeguards().payout_checks;
   if (shown.countries.empty())
     for (const auto& one : settings->document().countries) shown.countries.push_back(one.value);
   co_return json_response(200, std::move(shown));
@@ -304,6 +304,25 @@ api_resource payout_routes() {
            .problems = {code::not_found, code::invalid_transition},
            .example_values = R"({"onboarding": null})",
            .is_owner_only = true},
+          accounts::command<payout_account::confirm_details>(
+              {.at = {post, "/v1/me/seller/payout-account/confirm"},
+               .summary = "Confirms that the details from before a password reset are yours.",
+               .description = "Until then, the account has the requirement `owner_confirmation` "
+                              "and gets no payout. An onboarding link shows the details.",
+               .example_values = R"({"onboarding": null})",
+               .is_owner_only = true,
+               .needs_fresh_proof = true,
+               .since_format = 10}),
+          accounts::command<payout_account::discard_details>(
+              {.at = {post, "/v1/me/seller/payout-account/discard"},
+               .summary = "Discards the details from before a password reset.",
+               .description = "The status becomes `closed`, and the next onboarding creates a new "
+                              "account at the provider. Your balance stays.",
+               .problems = {code::invalid_transition},
+               .example_values = R"({"status": "closed", "onboarding": null})",
+               .is_owner_only = true,
+               .needs_fresh_proof = true,
+               .since_format = 10}),
           {.at = {get, "/v1/me/seller/payout-terms"},
            .summary = "Returns where this market pays sellers, and how long it holds earnings.",
            .description = "An empty list of `countries` stands for all.",

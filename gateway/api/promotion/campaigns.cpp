@@ -2,7 +2,6 @@
 #include "actors/promotion/campaign.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/api/shared/removals.hpp"
-#include "gateway/api/shared/safeguards_in_force.hpp"
 #include "gateway/auth/ad_token.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -41,7 +40,7 @@ task<result<bool>> owns_listings(const request_context& context,
 handler_result create_campaign(request_context& context, const campaign::settings& body) {
   if (!context.services().settings()->has_paid_clicks())
     co_return problem{code::invalid_transition, "The owner has turned paid clicks off."};
-  if (safeguards_in_force(context) && !context.services().settings()->has_checkout())
+  if (!context.services().settings()->has_checkout())
     co_return problem{code::invalid_transition,
                       "Campaigns are paid from sales, and this market has only classified ads."};
   CO_TRY(owns, co_await owns_listings(context, body.listing_ids));

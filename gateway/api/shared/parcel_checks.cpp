@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "actors/market/active_settings.hpp"
 #include "actors/trade/order/order_label_state.hpp"
 #include "gateway/api/shared/carrier_calls.hpp"
-#include "gateway/api/shared/safeguards_in_force.hpp"
 
 namespace resalehub {
 namespace {
@@ -122,7 +122,7 @@ task<result<done>> check_buyer_parcels(const request_context& context,
 task<result<replied<checkout::view>>> complete_if_sendable(const request_context& context,
                                                            checkout_id id,
                                                            checkout::complete& command) {
-  if (safeguards_in_force(context)) command.lacks_parcel_check = true;
+  command.lacks_parcel_check = true;
   auto response = co_await context.send(context.request_to(id, command));
   if (response || response.problem().meta != checkout::unchecked_parcels_problem().meta)
     co_return response;

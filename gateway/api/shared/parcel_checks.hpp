@@ -50,7 +50,7 @@ std::vector<buyer_parcel> labelled_parcels(const request_context& context,
 task<result<done>> check_buyer_parcels(const request_context& context,
                                        const std::vector<buyer_parcel>& parcels);
 
-/// Sends the command. With the safeguards, it first checks the parcels, if the checkout has any.
+/// Sends the command. It first checks the parcels, if the checkout has any.
 task<result<replied<checkout::view>>> complete_if_sendable(const request_context& context,
                                                            checkout_id id,
                                                            checkout::complete& command);

@@ -62,11 +62,7 @@ content_author author_of(const entity_id& id, const access_rights& rights) {
   return {.id = id, .trust = trust, .is_staff = !rights.roles.empty()};
 }
 
-bool limits_contacts(const loop_state& loop) { return loop.shared.settings()->safeguards().on; }
-
-bool holds_spam(const loop_state& loop) {
-  return limits_contacts(loop) && loop.shared.settings()->safeguards().spam_holds;
-}
+bool holds_spam(const loop_state& loop) { return loop.shared.settings()->safeguards().spam_holds; }
 
 danger_signs danger_signs_in(const loop_state& loop, std::string_view text) {
   return moderation::find_danger_signs(text, own_host_of(loop));
@@ -101,7 +97,7 @@ std::optional<problem> screen_name(const loop_state& loop, const content_author&
                                    std::string_view name, moderation::screening& screened) {
   const auto settings = loop.shared.settings();
   if (author.is_staff || !poses_as_market(name, settings->document().name.value)) return {};
-  if (settings->safeguards().on && settings->safeguards().reserved_names)
+  if (settings->safeguards().reserved_names)
     return problem{code::name_reserved, "This name is reserved for the market and its staff."}.at(
         "/display_name", code::name_reserved, "could be mistaken for the market or its staff");
   add_built_in_match(screened, moderation::reserved_name_rule, false);
@@ -132,7 +128,6 @@ task<result<bool>> exceeds_daily_limit(loop_state& loop, entity_id author, std::
 }
 
 task<std::optional<problem>> count_contact(const request_context& context, listing_id about) {
-  if (!limits_contacts(context.loop)) co_return std::nullopt;
   const auto limit = scale_limit(context.services().settings()->safeguards().contacts_per_day.value,
                                  context.rights.trust);
   std::string name = "contacts";

@@ -49,7 +49,6 @@ task<std::optional<problem>> take_daily_permit(loop_state& loop, entity_id autho
 task<result<bool>> exceeds_daily_limit(loop_state& loop, entity_id author, std::string name,
                                        entity_id subject, std::int64_t per_day);
 
-bool limits_contacts(const loop_state& loop);
 /// Counts a listing about which the caller writes to its seller. Refuses with rate_limited.
 task<std::optional<problem>> count_contact(const request_context& context, listing_id about);
 

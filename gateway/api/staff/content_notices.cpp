@@ -60,9 +60,7 @@ handler_result send_content_notice(request_context& context, const notice_body& 
       .contact = contact};
   if (body.name) command.allegation.name.emplace(*body.name);
   CO_TRY(sent, co_await context.send(context.gateway_request_to(id, command)));
-  const auto settings = context.services().settings();
-  auto secret =
-      link_secret_of({context.services().keys, settings->safeguards()}, id, sent.reply.received_at);
+  auto secret = link_secret_of(context.services().keys, id, sent.reply.received_at);
   notice_receipt receipt{.notice = std::move(sent.reply), .secret = std::move(secret)};
   co_return to_http_response(sent, to_document(std::move(receipt)));
 }
@@ -115,7 +113,7 @@ api_resource content_notice_routes() {
           {.at = {get, "/v1/notices/{id}"},
            .summary = "Returns your notice, with the decision if there is one.",
            .caller = access::anonymous,
-           .parameters = {link_secret_parameter},
+           .takes_link_secret = true,
            .handler = read_own_notice,
            .responses = {json_response_spec<view>()},
            .problems = {code::gone}},

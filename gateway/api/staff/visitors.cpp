@@ -30,7 +30,8 @@ auto take_visitor_permit(const request_context& context, const std::string& name
 }  // namespace
 
 ulid ulid_of_visitor_request(const request_context& context) {
-  return context.ulid_from_idempotency_key("visitor " + std::to_string(context.fingerprint));
+  const auto body = context.in_format9.fingerprint;  // the same on both sides of the gate
+  return context.ulid_from_idempotency_key("visitor " + std::to_string(body));
 }
 
 task<result<std::optional<visitor_mail::contact>>> admit_visitor(const request_context& context,
@@ -64,14 +65,8 @@ handler_result without_caching(handler_result responding) {
 
 result<entity_id> open_secret_link(const request_context& context, const entity_id& id) {
   const auto& shared = context.services();
-  const auto settings = shared.settings();
-  const auto in_query = context.query_parameters.text_value("secret");
-  if (in_query && settings->safeguards().on)
-    return problem{code::invalid_parameter,
-                   "Send the secret as the header Link-Secret, because proxies log the query."};
-  const auto given = context.request.field("link-secret").value_or(in_query.value_or(""));
-  const auto validity =
-      check_link_secret({shared.keys, settings->safeguards()}, id, given, shared.now());
+  const auto given = context.request.field("link-secret").value_or("");
+  const auto validity = check_link_secret(shared.keys, id, given, shared.now());
   if (validity == link_validity::expired)
     return problem{code::gone, "This link has expired. Sign in, or write to support."};
   return validity == link_validity::valid ? id : entity_id{};

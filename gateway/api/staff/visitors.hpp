@@ -8,13 +8,6 @@
 
 namespace resalehub {
 
-inline constexpr parameter_spec link_secret_parameter{
-    .name = "secret",
-    .description =
-        "The part after `#` in the link of the e-mail. Without it, nothing is found. Send it as "
-        "the header `Link-Secret` instead: proxies log a query, so a market with safeguards "
-        "refuses this parameter."};
-
 struct visitor_address {
   std::optional<text<1, 254, text_form::secret>> email = {};
   std::optional<user::language_tag> locale = {};
@@ -30,8 +23,8 @@ ulid ulid_of_visitor_request(const request_context& context);
 task<result<std::optional<visitor_mail::contact>>> admit_visitor(const request_context& context,
                                                                  const visitor_address& address);
 
-/// Returns `id` if the request has its secret, and else an id that no entity has. With the
-/// safeguards, it fails for an expired secret, and for one in the query.
+/// Returns `id` if the header Link-Secret has its secret, and else an id that no entity has. It
+/// fails for an expired secret. A query could not carry the secret, because proxies log it.
 result<entity_id> open_secret_link(const request_context& context, const entity_id& id);
 
 handler_result refuse_secret_link(problem why);

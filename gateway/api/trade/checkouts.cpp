@@ -7,7 +7,6 @@
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/api/money/declines.hpp"
 #include "gateway/api/shared/parcel_checks.hpp"
-#include "gateway/api/shared/safeguards_in_force.hpp"
 #include "gateway/api/shared/strangers.hpp"
 #include "gateway/api/shared/terms_in_force.hpp"
 #include "gateway/api/trade/coupons.hpp"
@@ -55,15 +54,12 @@ task<result<start_draft>> draft_from_listing(const request_context& context, lis
   out.wanted.listings.push_back(id);
   out.command.lines.push_back(make_wanted_line(id, quantity));
   if (body.buyer_price) out.command.lines.back().buyer_price = body.buyer_price->value;
-  const bool reads_blocks = safeguards_in_force(context).has_value();
-  if (quantity == 1 && !reads_blocks && !context.services().settings()->duties().seller_kinds.on)
-    co_return out;
   auto query = context.request_to(id, listing::read_quote{});
   query.needs_proof = false;  // the seller of a listing never changes
   auto quote = co_await context.send(std::move(query));
   if (!quote && quote.problem().code != code::not_found) co_return std::move(quote).problem();
   if (quote) out.wanted.pieces[quote->reply.seller_id] = quantity;
-  if (quote && reads_blocks) {
+  if (quote) {
     out.quoted_by = quote->leadership;
     out.command.lines.back().listing = std::move(quote->reply);
   }
@@ -112,7 +108,7 @@ task<result<start_draft>> draft_from_source(const request_context& context,
 task<result<checkout::start>> add_sale_facts(const request_context& context, start_draft& draft,
                                              std::optional<seller_kind> seen) {
   draft.wanted.with_seller_terms = true;
-  draft.wanted.with_blocks = safeguards_in_force(context).has_value();
+  draft.wanted.with_blocks = true;
   CO_TRY(facts, co_await read_sale_facts(context, draft.wanted));
   auto& lines = draft.command.lines;
   for (std::size_t i = 0; i < facts.quotes.size(); ++i)
@@ -172,10 +168,19 @@ std::vector<buyer_parcel> planned_parcels(const request_context& context,
   return labelled_parcels(context, plan->shipments, plan->address, plan->total.currency);
 }
 
+/// A purchase without a payment method commits no money, so it needs no total.
+std::optional<problem> check_total_is_named(const checkout::start_body& body) {
+  if (!body.complete || !body.complete->payment_method || body.complete->expected_total)
+    return std::nullopt;
+  return invalid_field("/complete/expected_total", code::validation_failed,
+                       "is required with payment_method: send the total that the buyer has seen");
+}
+
 /// Returns the command without its `completion`.
 task<result<checkout::start>> make_start_command(const request_context& context,
                                                  const checkout::start_body& body,
                                                  early_reads& reads) {
+  CO_TRY_VOID(check_total_is_named(body));
   if (body.complete && body.complete->payment_method)
     CO_TRY_VOID(co_await check_recent_declines(context));
   CO_TRY(draft, co_await draft_from_source(context, body, reads));
@@ -186,10 +191,9 @@ task<result<checkout::start>> make_start_command(const request_context& context,
       CO_TRY_VOID(co_await count_contact(context, line.listing.listing_id));
   start.terms = order_terms_in_force(context.services());
   start.sells_labels = market_sells_labels(context);
-  if (safeguards_in_force(context))
-    start.quota = checkout::quota_facts{.network = client_info_of_request(context).device,
-                                        .trust = context.rights.trust,
-                                        .declines_max = daily_declines_max(context)};
+  start.quota = checkout::quota_facts{.network = client_info_of_request(context).device,
+                                      .trust = context.rights.trust,
+                                      .declines_max = daily_declines_max(context)};
   if (body.address || body.shipments)
     start.delivery = {.address = body.address, .shipments = body.shipments};
   for (std::size_t i = 0; body.coupon_codes && i < body.coupon_codes->size(); ++i) {
@@ -198,8 +202,7 @@ task<result<checkout::start>> make_start_command(const request_context& context,
   }
   CO_TRY(key, co_await fetch_email_key(context, start.coupons));
   start.email_key = std::move(key);
-  if (body.address && body.complete &&
-      (body.complete->check_parcels.value_or(false) || safeguards_in_force(context))) {
+  if (body.address && body.complete) {
     const auto parcels = planned_parcels(context, start);
     CO_TRY_VOID(co_await check_buyer_parcels(context, parcels));
   }
@@ -314,10 +317,12 @@ api_resource checkout_routes() {
                "`buyer_price` that you have shown: another one is refused with `price_changed`. "
                "So is another `seller_kind`, with `seller_changed`. "
                "`address` and `shipments` set the delivery. Without `complete`, nothing is "
-               "reserved yet. With it, the checkout is also reserved and paid, unless its total "
-               "differs from `expected_total`. If a final refusal has `meta.checkout_id`, continue "
+               "reserved yet. With it, the checkout is also reserved and paid. A payment needs "
+               "`expected_total`, and another total is refused. While you are paying for one of "
+               "the listings in another checkout, `payment_pending` names that checkout. "
+               "If a final refusal has `meta.checkout_id`, continue "
                "with that checkout as after a refused completion; if not, nothing was created. "
-               "With `check_parcels` or the safeguards, a parcel that the carrier refuses is not "
+               "A parcel that the carrier refuses is not "
                "paid.",
            .key = idempotency_key_rule::required,
            .handler = with_body<start_checkout>,
@@ -376,7 +381,7 @@ api_resource checkout_routes() {
                "No other buyer can have the items until `reservation_expires_at`. If one "
                "of them is not available, nothing is reserved, and `meta` in the response "
                "says which. If you have reserved it in another checkout, that one is cancelled and "
-               "its reservation taken over. A market with safeguards limits unpaid reservations: "
+               "its reservation taken over. The market limits unpaid reservations: "
                "after `too_much_reserved`, or `rate_limited` with the reason "
                "`abandoned_checkouts`, the checkout stays open.",
            .key = idempotency_key_rule::required,
@@ -414,7 +419,9 @@ api_resource checkout_routes() {
                "each seller. If the payment is declined, the reservation stays until it "
                "expires, so you can send another payment method with a new key. A checkout with "
                "a total of 0 needs no `payment_method`. After `payment_action_required`, confirm "
-               "the payment that `meta.payment_id` names. After `payment_pending`, the checkout "
+               "the payment that `meta.payment_id` names. If `payment_pending` has "
+               "`meta.checkout_id`, you are paying for one of the listings in that checkout. "
+               "Otherwise this checkout "
                "has `is_payment_clearing` until the money arrives or the debit fails. A market "
                "with safeguards answers `delivery_unavailable` if the carrier refuses a parcel.",
            .key = idempotency_key_rule::required,

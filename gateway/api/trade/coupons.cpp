@@ -105,7 +105,7 @@ api_resource coupon_routes() {
   for (auto& row : make_coupon_routes("/v1/admin/coupons", "/v1/admin/coupons/{code}")) {
     if (row.at.method == http_method::get) continue;  // staff have /v1/admin/lists/coupons
     row.caller = access::administrator;
-    row.needs_proof_with_safeguards = true;
+    row.needs_proof_from_staff = true;
     coupons.routes.push_back(as_market_coupon_route(std::move(row)));
   }
   return coupons;

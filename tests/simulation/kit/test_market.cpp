@@ -18,7 +18,9 @@ market::settings_copy load_settings(options& set, const market_options& given) {
   if (const auto fault =
           load_all_options(set, {.config_file = {}, .given = given.options}, &no_variables))
     throw cluster_failure(*fault);
-  return market::settings_copy{*default_settings_of(set), true, *set.safeguards_enabled};
+  return market::settings_copy{*default_settings_of(set),
+                               true,
+                               {.is_on_by_default = *set.safeguards_enabled}};
 }
 
 const json& value_at(const route_response& response, const std::string& pointer) {

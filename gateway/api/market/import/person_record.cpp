@@ -12,13 +12,10 @@ namespace {
 /// A migrated market also keeps the hashes that this node's options of Argon2 produce. More memory
 /// could end the node. More passes only delay the other costly hashes.
 password_cost_limits own_hash_limits(const gateway_services& shared) {
-  constexpr std::uint64_t any_options_work_kib = std::uint64_t{400} << 20;
   const auto& ours = shared.options.passwords;
   password_cost_limits limits;
   limits.argon2_memory_kib = std::max(limits.argon2_memory_kib, ours.memory_kib);
-  limits.argon2_work_kib = shared.settings()->safeguards().on
-                               ? std::max(limits.argon2_work_kib, ours.memory_kib * ours.passes)
-                               : any_options_work_kib;
+  limits.argon2_work_kib = std::max(limits.argon2_work_kib, ours.memory_kib * ours.passes);
   return limits;
 }
 
@@ -147,12 +144,10 @@ void warn_of_lost_standing(account_standing of_record, const user::adoption_stat
                                    to_text(identity.id) + " here is not, and keeps its standing"});
 }
 
-/// With the safeguards, the warnings about a new join are errors unless the record allows it.
-std::optional<problem> check_join(const record_context& context, const person_record& record,
+/// The warnings about a new join are errors unless the record allows it.
+std::optional<problem> check_join(const person_record& record,
                                   std::vector<field_problem> warnings) {
-  if (warnings.empty() || record.allow_join.value_or(false) ||
-      !context.request.services().settings()->safeguards().on)
-    return std::nullopt;
+  if (warnings.empty() || record.allow_join.value_or(false)) return std::nullopt;
   problem refusal{code::already_exists, "The person is not joined to the account here."};
   for (auto& one : warnings) one.detail += ": change the address, or set allow_join";
   refusal.errors = std::move(warnings);
@@ -253,7 +248,7 @@ task<result<record_identity>> check_record(const record_context& context,
     identity.warnings.push_back({"/email_verified", code::already_exists,
                                  "is not true, but the account " + to_text(other) +
                                      " here has this address, and gets this person's history"});
-  CO_TRY_VOID(check_join(context, record, identity.warnings));
+  CO_TRY_VOID(check_join(record, identity.warnings));
   co_return identity;
 }
 

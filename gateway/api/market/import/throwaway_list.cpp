@@ -80,7 +80,7 @@ api_resource throwaway_domain_routes() {
   using enum http_method;
   return {.name = "Throwaway domains",
           .description =
-              "With the safeguards, no account can take an e-mail address at these domains or "
+              "No account can take an e-mail address at these domains or "
               "their subdomains. Existing accounts keep theirs.",
           .example_values = R"({"count": 8335})",
           .routes = {
