@@ -19,6 +19,7 @@ add_library(resalehub_build_identity STATIC ${identity})
 add_library(resalehub_commands STATIC
   connections/connections_file.cpp
   connections/connections_follower.cpp
+  safeguard_watch.cpp
   settings_follower.cpp
   admin_client.cpp
   backup/backup_catalog.cpp
@@ -32,6 +33,7 @@ add_library(resalehub_commands STATIC
   ctl_top.cpp
   demo_command.cpp
   disk/disk_history.cpp
+  live_defaults.cpp
   local_cluster.cpp
   market_file.cpp
   market_import/attachments.cpp

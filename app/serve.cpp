@@ -29,6 +29,7 @@
 #include "app/live_defaults.hpp"
 #include "app/owner_invitation.hpp"
 #include "app/picture_bucket_owner.hpp"
+#include "app/safeguard_watch.hpp"
 #include "app/settings_follower.hpp"
 #include "app/start_checks.hpp"
 #include "app/system_ports.hpp"
@@ -128,8 +129,6 @@ class server {
   void reload();
   std::string listener_urls() const;
   void invite_owner();
-  /// Logs a warning if the safeguards are off, as soon as the saved settings are known.
-  void recommend_safeguards();
 
  private:
   result<done> start_node();
@@ -187,7 +186,7 @@ class server {
   std::optional<picture_bucket_claim> bucket_claim_;
   std::optional<ticker> bucket_claim_ticker_;
   std::optional<owner_invitation> invitation_;
-  std::optional<ticker> safeguard_advice_;
+  std::optional<safeguard_watch> safeguard_watch_;
   std::optional<trouble_watch> trouble_watch_;
   std::uint16_t public_port_ = 0;
   std::uint16_t admin_port_ = 0;
@@ -215,6 +214,8 @@ result<done> server::start() {
     log_event(log_level::warning, "money_paused",
               {{"detail", serves_copy ? copy_advice : paused_money_advice}});
   limit_charges();
+  safeguard_watch_.emplace(node_->entities(), node_->clock(), settings_, options_,
+                           node_->admin().local_view()->market.first_format);
   claim_picture_bucket(market);
   TRY_VOID(connections_.open(*node_, market));
   start_gateway(secret);
@@ -467,17 +468,6 @@ void server::invite_owner() {
                       site + make_setup_path(derive_secrets(*secret), clock_.now()));
 }
 
-void server::recommend_safeguards() {
-  safeguard_advice_.emplace("advice", milliseconds{1000}, [this, is_due = true]() mutable {
-    if (!settings_.is_loaded() || !std::exchange(is_due, false)) return;
-    if (!settings_.current()->safeguards().on)
-      log_event(log_level::warning, "safeguards_off",
-                {{"detail",
-                  "Cheating can cost the market money without a limit. Turn the safeguards on at "
-                  "/owner/safeguards."}});
-  });
-}
-
 std::string server::listener_urls() const {
   const auto url = public_url(*options_.http_address);
   const std::string admin_scheme = options_.admin_certificate->empty() ? "http://" : "https://";
@@ -547,7 +537,6 @@ int serve(const options& set, stop_signals& signals) {
   }
   print("resalehub serves " + running->listener_urls());
   running->invite_owner();
-  running->recommend_safeguards();
 
   auto signal = signals.wait();
   for (; signal == SIGHUP && !removal.wants_restart(); signal = signals.wait()) running->reload();

@@ -49,6 +49,15 @@ to_do::work_news own_part_of(const state& s, to_do::work_news news) {
   return news;
 }
 
+void note_safeguards(const state& s, alert news, decision<event>& d) {
+  const access_rights rights{.roles = s.access.privileges.roles};
+  if (rights.has_role(staff_role::administrator)) d.events.emplace_back(alerted{news});
+  if (rights.roles.empty() || has_second_factor(s.sign_in)) return;
+  news.topic = alert_topic::second_factor_due;
+  d.events.emplace_back(enrolment_offered{});
+  d.events.emplace_back(alerted{std::move(news)});
+}
+
 void add_work_event(const state& s, const to_do::work_news& news, feed_writer& feed) {
   if (const auto& row = news.single) {
     const auto number =
@@ -102,6 +111,10 @@ void alert_staff(const receive_answer& page, const alert& news, std::vector<effe
 result<decision<event>> handle(const state& s, const alert& c, const context& ctx) {
   if (ctx.is_from(sent_by::person) && ctx.caller != c.subject) return entity_not_found();
   decision<event> d{.reply = empty_reply()};
+  if (c.topic == alert_topic::safeguards_began) {
+    note_safeguards(s, c, d);
+    return d;
+  }
   if (c.work) {
     auto own = c;
     own.work = own_part_of(s, *c.work);
@@ -152,6 +165,10 @@ void add_alert_events(const state& s, const event& e, feed_writer& feed) {
     feed.add(chargeback_alert_events["staff.chargeback_lost"], {user_id{news.subject}}, {s.id});
     return;
   }
+  if (news.topic == alert_topic::safeguards_began)
+    return feed.add(safeguard_alert_events["staff.safeguards_began"], {s.id}, {s.id});
+  if (news.topic == alert_topic::second_factor_due)
+    return feed.add(safeguard_alert_events["staff.second_factor_due"], {s.id}, {s.id});
   if (news.work) return add_work_event(s, *news.work, feed);
   if (news.detail) {
     feed.add(event_of_change(news.topic),

@@ -15,11 +15,13 @@ BOOST_DEFINE_ENUM_CLASS(alert_topic, dispute_escalated, dispute_answered, approv
                         settings_changed, legal_page_published, coupon_changed, data_exported,
                         second_factor_reset, many_declines, connection_changed,
                         connection_change_waits, trouble_began, trouble_ended, roles_changed,
-                        trial_ending, membership_requested, chargeback_lost, work_waits)
+                        trial_ending, membership_requested, chargeback_lost, work_waits,
+                        safeguards_began, second_factor_due)
 
 /// A command with an empty reply. An account ignores it unless it has the role `support`, or for a
 /// change and for `many_declines` the role `administrator`. `membership_requested` is for
-/// moderators, and `work_waits` for the roles that do the work.
+/// moderators, and `work_waits` for the roles that do the work. `safeguards_began` is for
+/// administrators, and becomes `second_factor_due` for all staff who have no factor.
 struct alert {
   alert_topic topic;
   entity_id subject;  ///< the entity that has the news, or the person whom it concerns

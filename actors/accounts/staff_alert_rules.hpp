@@ -36,12 +36,16 @@ struct summary_alert_data {
   std::map<std::string, std::int64_t> waiting = {};  ///< by the name of a `to_do::work_kind`
   std::optional<instant> deadline_at = {};
 };
+struct safeguard_alert_data {
+  user_id person_id;
+};
 struct trouble_alert_data {
   std::string cause;  ///< the name of a `troubles::trouble_subject`
 };
 RESALEHUB_DESCRIBE(chargeback_alert_data, buyer_id)
 RESALEHUB_DESCRIBE(work_alert_data, work_id, variant, order_number, amount, deadline_at)
 RESALEHUB_DESCRIBE(summary_alert_data, waiting, deadline_at)
+RESALEHUB_DESCRIBE(safeguard_alert_data, person_id)
 RESALEHUB_DESCRIBE(trouble_alert_data, cause)
 RESALEHUB_DESCRIBE(decline_alert_data, ends_at)
 RESALEHUB_DESCRIBE(change_alert_data, person_id, title)
@@ -69,6 +73,10 @@ inline constexpr auto work_alert_events = make_event_types<work_alert_data>(
 inline constexpr auto summary_alert_events = make_event_types<summary_alert_data>(
     {{"staff.work_waits", "For staff, hourly or daily: the rows of their to-do list, by kind."}},
     R"({"waiting": {"ticket": 2}})");
+inline constexpr auto safeguard_alert_events = make_event_types<safeguard_alert_data>({
+    {"staff.safeguards_began", "For administrators: the safeguards were off, and now apply."},
+    {"staff.second_factor_due", "For staff: their role now needs a second factor."},
+});
 inline constexpr auto trouble_alert_events = make_event_types<trouble_alert_data>(
     {
         {"staff.trouble_began", "For administrators: the part of the market in `cause` fails."},

@@ -41,7 +41,10 @@ void apply_event(state& s, const read_ahead& e) {
 }
 void apply_event(state& s, const contact_updated& e) { s.contact = e.contact; }
 void apply_event(state& s, const preferences_set& e) { s.preferences = e.preferences; }
+void apply_event(state& s, const session_notice& e) { s.sessions = e; }
 void apply_event(state& s, const device_added& e) {
+  // A device that another session adds again keeps its id.
+  std::erase_if(s.devices, [&](const device& one) { return one.id == e.device.id; });
   s.devices.push_back(e.device);
   if (s.devices.size() > devices_max) s.devices.erase(s.devices.begin());
 }
@@ -110,7 +113,7 @@ constexpr std::string_view staff_warnings[] = {
     "staff.data_exported",           "staff.trouble_began",        "staff.trouble_ended",
     "staff.second_factor_reset",     "user.second_factor_kept",    "staff.connection_changed",
     "staff.connection_change_waits", "staff.roles_changed",        "staff.trial_ending",
-    "user.second_factor_guessed"};
+    "user.second_factor_guessed",    "staff.safeguards_began",     "staff.second_factor_due"};
 
 /// The law or the market's safety prescribes these notices, so they reach the list and the mailbox
 /// at once, whatever the person has chosen.
@@ -144,6 +147,11 @@ const device* find_device(const state& s, const std::string& endpoint) {
   return nullptr;
 }
 
+bool has_ended(const state& s, const std::optional<std::uint64_t>& session) {
+  return session && s.sessions && *session <= s.sessions->started &&
+         std::ranges::count(s.sessions->open, *session) == 0;
+}
+
 bool is_blocked(const state& s, channel way) {
   return way == channel::email && s.mail_status.unmarked() != mail_status::open;
 }
@@ -152,14 +160,17 @@ void change_mail_status(draft& d, mail_status status) {
   if (d.s.mail_status.unmarked() != status) d.add(mail_status_set{status});
 }
 
-std::vector<std::string> addresses_of(const state& s, channel way) {
+std::vector<std::string> addresses_of(const draft& d, channel way) {
+  const auto& s = d.s;
   std::vector<std::string> addresses;
   if (is_blocked(s, way)) return addresses;
   if (way == channel::email && !s.contact.email.empty()) addresses.push_back(s.contact.email);
   if (way == channel::sms && s.preferences.phone && s.preferences.phone->value == s.contact.phone)
     addresses.push_back(s.contact.phone);
   if (way == channel::push)
-    for (const auto& one : s.devices) addresses.push_back(one.subscription.endpoint.value);
+    for (const auto& one : s.devices)
+      if (one.session || !has_format<10>(d.ctx.format))
+        addresses.push_back(one.subscription.endpoint.value);
   return addresses;
 }
 
@@ -188,7 +199,7 @@ void report_removal(draft& d, channel way, const std::string& before, const std:
 }
 
 void send_batch(draft& d, channel way, const notice_batch& batch) {
-  for (const auto& address : addresses_of(d.s, way)) {
+  for (const auto& address : addresses_of(d, way)) {
     if (way == channel::sms && !try_count_sms(d)) return;
     outgoing_message message{
         .id = d.ctx.make_id<messaging::outgoing_id>(d.ctx.self.slot, d.made.effects.size()),
@@ -238,7 +249,7 @@ void notify(draft& d, const notice& news, const ulid& unique, instant at) {
                    .created_at = at};
   for (const auto way : messaging::port_channels) {
     if (!is_wanted(d.s, news, way) || is_blocked(d.s, way)) continue;
-    if (way != channel::email && addresses_of(d.s, way).empty()) continue;
+    if (way != channel::email && addresses_of(d, way).empty()) continue;
     row.channels.push_back(way);
     send_or_hold(d, way, news);
   }
@@ -349,7 +360,7 @@ result<done> handle(draft& d, const retry_message& c) {
   }
   auto message = c.message;
   remove_unwanted(d.s, message.channel, message.notices);
-  const auto addresses = addresses_of(d.s, message.channel);
+  const auto addresses = addresses_of(d, message.channel);
   if (!message.notices.empty() && std::ranges::count(addresses, message.to) > 0)
     d.add_effect(attempt(std::move(message)));
   return done{};
@@ -365,6 +376,14 @@ result<done> handle(draft& d, const update_contact& c) {
   if (c.email != d.s.contact.email) change_mail_status(d, mail_status::open);
   d.add(contact_updated{c});
   if (was_awaited) schedule_held(d, channel::email);
+  return done{};
+}
+
+result<done> handle(draft& d, const session_notice& c) {
+  if (d.s.sessions && c.user_version <= d.s.sessions->user_version) return done{};
+  d.add(c);
+  for (const auto& one : std::vector{d.s.devices})
+    if (has_ended(d.s, one.session)) d.add(device_removed{one.id});
   return done{};
 }
 
@@ -425,13 +444,20 @@ result<done> handle(draft& d, const add_device& c) {
   const auto& endpoint = c.subscription.endpoint.value;
   if (!endpoint.starts_with("https://") && !endpoint.starts_with("http://"))
     return invalid_field("/endpoint", code::validation_failed, "must be the URL of a push service");
+  if (has_ended(d.s, c.session))
+    return problem{code::session_revoked, "this session has ended: sign in again"};
   const auto* known = find_device(d.s, endpoint);
   if (known == nullptr || known->subscription != c.subscription) {
     if (known != nullptr) d.add(device_removed{known->id});
     d.add(device_added{{.id = d.ctx.make_id<device_id>(d.ctx.self.slot),
                         .subscription = c.subscription,
-                        .created_at = d.ctx.now}});
+                        .created_at = d.ctx.now,
+                        .session = c.session}});
     d.made.reply.created = true;
+  } else if (c.session && known->session != c.session) {
+    auto moved = *known;
+    moved.session = c.session;
+    d.add(device_added{std::move(moved)});
   }
   d.made.reply.content = reply_value{view_of(*find_device(d.s, endpoint))};
   return done{};
@@ -462,7 +488,7 @@ entity_id expected_sender(const command& c, const context& ctx) {
 }  // namespace
 
 RESALEHUB_SENDERS(sent<update_contact, mark_read, mark_some_read, set_preferences, stop_emails,
-                       add_device, remove_device, resume_emails>{sent_by::person},
+                       add_device, remove_device, resume_emails, session_notice>{sent_by::person},
                   sent<set_mail_status>{sent_by::operator_},
                   sent<post_notice>{sent_by::entity<restriction::restriction_id, market::market_id,
                                                     legal_pages::legal_pages_id>},
@@ -512,7 +538,8 @@ expiring_rows read_notification_rows(const entity_id& id, std::string_view bytes
 static const retention_rule retention{
     .time = &retention_times::notifications,
     .events = event_names<notified, marked_read, read_ahead, notice_held, held_sent, sms_counted,
-                          retry_scheduled, retry_started, notice_gathered, gathering_ended>(),
+                          retry_scheduled, retry_started, notice_gathered, gathering_ended,
+                          session_notice>(),
     .rows = read_notification_rows};
 RESALEHUB_ENTITY_KIND("inbox", .transitions = table.describe(), .hidden = {"auth"},
                       .personal_data = personal_data_use::exported_fields,

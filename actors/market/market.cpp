@@ -21,6 +21,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::active, action<set_throwaway_domains>, role::staff, phase::active},
     {phase::active, action<note_trial_end>, role::staff, phase::active},
     {phase::active, action<start_fees>, role::system, phase::active},
+    {phase::active, action<announce_safeguards>, role::system, phase::active},
 });
 
 std::string revision_key(std::uint64_t revision, const context& ctx) {
@@ -124,7 +125,19 @@ result<decision<event>> handle(const state& s, const announcement::notify_page& 
   return decision<event>{.effects = {announcement::read_people(c)}};
 }
 
+result<decision<event>> handle(const state& s, const announce_safeguards&, const context&) {
+  if (s.has_announced_safeguards) return decision<event>{};
+  return decision<event>{.events = {safeguards_announced{}},
+                         .reply = {.created = true},
+                         .effects = {user::find_staff(user::alert_topic::safeguards_began)}};
+}
+
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
+  if (const auto topic = user::alert_topic::safeguards_began; user::alert_topic_of(c) == topic) {
+    decision<event> d;
+    user::alert_staff(c, {.topic = topic, .subject = ctx.self, .deadline = {}}, d.effects);
+    return d;
+  }
   if (const auto outcome = user::reply_after_grant(c))
     return decision<event>{.deferred_replies = {*outcome}};
   if (!is_latest(s, announcement::page_of(c))) return decision<event>{};
@@ -180,6 +193,7 @@ void apply_event(state& s, const saved& e) { s.version_for_clients = e.summary.r
 void apply_event(state& s, const duties_changed& e) { s.duties = e.duties; }
 void apply_event(state& s, const fees_announced& e) { s.announced = e.announced; }
 void apply_event(state& s, const announcement::page_notified& e) { s.notified[e.subject] = e; }
+void apply_event(state& s, const safeguards_announced&) { s.has_announced_safeguards = true; }
 void apply_event(state& s, const picture_added& e) { s.pictures.insert(e.hash); }
 void apply_event(state& s, const ownership_claimed& e) { s.first_owner = e.owner; }
 
@@ -203,6 +217,7 @@ std::string describe_changes(const save& c) {
 RESALEHUB_SENDERS(sent<save, add_picture>{sent_by::staff_or_operator},
                   sent<claim_ownership>{sent_by::gateway}, sent<note_import>{sent_by::operator_},
                   sent<set_throwaway_domains, note_trial_end>{sent_by::staff},
+                  sent<announce_safeguards>{sent_by::runtime},
                   sent<start_fees, announcement::notify_page, receive_answer>{sent_by::self})
 RESALEHUB_DECIDE_BY_HANDLE()
 RESALEHUB_APPLY_BY_EVENT()

@@ -75,10 +75,11 @@ struct state {
   std::optional<legal_duties> duties = {};  ///< of the newest revision, to report their changes
   since_format<8, fee_announcement> announced = {};
   announcement::notified_pages notified = {};
+  since_format<10, bool> has_announced_safeguards = {};
   static constexpr std::string_view packed_only_if_set[] = {"duties", "notified"};
 };
 RESALEHUB_DESCRIBE(state, version_for_clients, pictures, first_owner, version, duties, announced,
-                   notified)
+                   notified, has_announced_safeguards)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -113,6 +114,11 @@ struct note_trial_end {
 struct set_throwaway_domains {
   std::vector<std::string> buckets = {};
   static constexpr std::uint32_t since_format = 8;
+};
+/// Sent by each node that applies the safeguards although the market had them off. The first one
+/// notifies the staff, and its reply is marked as created.
+struct announce_safeguards {
+  static constexpr std::uint32_t since_format = 10;
 };
 /// Sent by a timer, which each save sets again while fees are announced.
 struct start_fees {
@@ -151,8 +157,9 @@ struct duties_changed {
 struct fees_announced {
   fee_announcement announced;
 };
+struct safeguards_announced {};
 using event = std::variant<saved, picture_added, ownership_claimed, duties_changed, fees_announced,
-                           announcement::page_notified>;
+                           announcement::page_notified, safeguards_announced>;
 RESALEHUB_DESCRIBE(fees_announced, announced)
 RESALEHUB_DESCRIBE(duties_changed, duties)
 RESALEHUB_DESCRIBE(saved, summary)
@@ -161,8 +168,9 @@ RESALEHUB_DESCRIBE(ownership_claimed, owner)
 
 RESALEHUB_PROTOCOL(
     market_id, void,
-    command_list<internal_reply<revision_summary, save>,
-                 no_reply<add_picture, claim_ownership, note_import, set_throwaway_domains,
-                          note_trial_end, start_fees, announcement::notify_page, receive_answer>>)
+    command_list<
+        internal_reply<revision_summary, save>,
+        no_reply<add_picture, claim_ownership, note_import, set_throwaway_domains, note_trial_end,
+                 start_fees, announcement::notify_page, announce_safeguards, receive_answer>>)
 
 }  // namespace resalehub::market

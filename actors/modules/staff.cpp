@@ -15,6 +15,8 @@ constexpr notification_rule staff_notifications[] = {
     {"staff.connection_change_waits", audience::everybody, "support", "/owner/services"},
     {"staff.data_exported", audience::everybody, "support", "/staff/audit-log"},
     {"staff.second_factor_reset", audience::everybody, "support", "/staff/audit-log"},
+    {"staff.safeguards_began", audience::everybody, "support", "/owner/safeguards"},
+    {"staff.second_factor_due", audience::everybody, "support", "/account/second-factor"},
     {"staff.many_declines", audience::everybody, "support", "/staff/money"},
     {"staff.chargeback_lost", audience::everybody, "support", "/staff/people/{buyer_id}"},
     {"staff.work_arrived", audience::everybody, "support", "/staff/to-do/{work_id}"},

@@ -44,7 +44,8 @@ bool is_security_text(std::string_view key) {
                                            "mail.staff.coupon_changed.",
                                            "mail.staff.data_exported.",
                                            "mail.staff.legal_page_published.",
-                                           "mail.staff.second_factor_reset.",
+                                           "mail.staff.safeguards_began.",
+                                           "mail.staff.second_factor_",
                                            "mail.staff.settings_changed."};
   return std::ranges::any_of(prefixes, [&](std::string_view one) { return key.starts_with(one); });
 }

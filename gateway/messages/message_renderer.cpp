@@ -1,9 +1,11 @@
 #include "gateway/messages/message_renderer.hpp"
 
+#include "actors/accounts/user/user_factor.hpp"
 #include "actors/community/notification_rules.hpp"
 #include "actors/staff/restriction.hpp"
 #include "base/encoding/format_codec.hpp"
 #include "config/options.hpp"
+#include "gateway/api/shared/enrolment_link.hpp"
 #include "gateway/api/shared/html.hpp"
 #include "gateway/api/shared/secret_link.hpp"
 #include "gateway/messages/legal_sections.hpp"
@@ -118,6 +120,15 @@ struct mail_sources {
   const std::string& button_colour;
 };
 
+/// Returns the path with the secret that only the mailbox gets.
+std::string mailed_path(const secrets& keys, const messaging::outgoing_message& message,
+                        const std::string& path) {
+  if (path != enrolment_page) return with_link_secret(keys, path, message.at);
+  return enrolment_path(keys, {.account = user_id{message.recipient},
+                               .number = user::mailed_enrolment_link,
+                               .expires_at = message.at + secret_link_lifetime});
+}
+
 /// Only staff get the market's colour.
 std::string html_origin(notice_origin origin, const std::string& sentence,
                         const std::string& colour) {
@@ -153,7 +164,7 @@ mail_page render_mail_body(const messaging::outgoing_message& message, const mai
     out.text += one.text + "\n";
     page.content += html_item(site_url, facts[i], one.title) + html_paragraph(one.text);
     if (!notice.link.empty()) {
-      const auto url = site_url + with_link_secret(keys, notice.link, message.at);
+      const auto url = site_url + mailed_path(keys, message, notice.link);
       const auto label = texts.line("mail.open");
       out.text += url + "\n";
       // An upgrade alone does not change the messages of the data formats 5 and 6.

@@ -13,6 +13,9 @@ inline constexpr std::uint32_t app_failures_without_wait = 5;
 inline constexpr milliseconds app_first_wait = std::chrono::minutes{1};
 inline constexpr milliseconds app_wait_max = std::chrono::hours{24};
 
+/// The number in the enrolment link of the mail that staff get when the safeguards begin.
+inline constexpr std::uint64_t mailed_enrolment_link = 0;
+
 // -- commands: the reply is empty -----------------------------------------------------------------
 
 /// Sent by the user, who has entered the code of `step`. It replaces an earlier app.
@@ -93,12 +96,14 @@ struct factors_reset {
   static constexpr bool changes_access = true;
   static constexpr std::string_view audit_action = "user.second_factor_reset";
 };
+struct enrolment_offered {};  ///< opens `mailed_enrolment_link`
 struct enrolment_allowed {
   std::uint64_t session;
   instant at;
 };
-using factor_event = std::variant<app_added, app_removed, app_code_used, app_code_refused,
-                                  factor_proved, factors_reset, enrolment_allowed>;
+using factor_event =
+    std::variant<app_added, app_removed, app_code_used, app_code_refused, factor_proved,
+                 factors_reset, enrolment_offered, enrolment_allowed>;
 RESALEHUB_DESCRIBE(app_added, app_seed, step)
 RESALEHUB_DESCRIBE(app_code_used, used)
 RESALEHUB_DESCRIBE(app_code_refused, at)

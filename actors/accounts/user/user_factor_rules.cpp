@@ -112,6 +112,9 @@ void apply_factor(state& s, const factors_reset& e) {
   s.sign_in.enrolment_link = e.link;
   s.access.invitations.reset();
 }
+void apply_factor(state& s, const enrolment_offered&) {
+  if (!s.sign_in.enrolment_link) s.sign_in.enrolment_link = mailed_enrolment_link;
+}
 void apply_factor(state& s, const enrolment_allowed& e) {
   s.sign_in.enrolment_link.reset();
   if (const auto found = s.sessions.find(e.session); found != s.sessions.end())

@@ -5,6 +5,7 @@
 #include "actors/market/active_settings.hpp"
 #include "gateway/api/accounts/enrolment_link_view.hpp"
 #include "gateway/api/accounts/sign_in.hpp"
+#include "gateway/api/shared/enrolment_link.hpp"
 #include "gateway/auth/authenticator_codes.hpp"
 #include "gateway/messages/message_renderer.hpp"
 #include "gateway/routing/authorization.hpp"
@@ -110,16 +111,10 @@ handler_result prove_with_app(request_context& context, const factor_code_body& 
 
 constexpr milliseconds enrolment_link_lifetime = std::chrono::hours{24};
 
-struct enrolment_link {
-  user_id account;
-  std::uint64_t number;
-  instant expires_at;
-};
 struct enrolment_link_body {
   //! The end of the link from an administrator or an operator.
   signed_value_text token;
 };
-RESALEHUB_DESCRIBE(enrolment_link, account, number, expires_at)
 RESALEHUB_DESCRIBE(enrolment_link_body, token)
 
 handler_result reset_second_factor(request_context& context) {
@@ -131,9 +126,9 @@ handler_result reset_second_factor(request_context& context) {
                             .number = shared.ports.entropy.next(),
                             .expires_at = shared.now() + enrolment_link_lifetime};
   CO_TRY_VOID(co_await context.call(id, user::reset_factors{link.number}));
-  const enrolment_link_view view{.url = shared.options.messages->site_url +
-                                        "/account/second-factor#" + sign_value(shared.keys, link),
-                                 .expires_at = link.expires_at};
+  const enrolment_link_view view{
+      .url = shared.options.messages->site_url + enrolment_path(shared.keys, link),
+      .expires_at = link.expires_at};
   co_return json_response(200, view);
 }
 

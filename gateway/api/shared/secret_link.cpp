@@ -7,8 +7,6 @@
 namespace resalehub {
 namespace {
 
-constexpr milliseconds secret_link_lifetime = std::chrono::days{30};
-
 /// `expiry` is empty, or a time in milliseconds with a dot after it.
 std::string sign_link(const secrets& keys, const entity_id& id, const std::string& expiry) {
   return expiry + to_base64url(mac_of(keys.code, "link " + expiry + to_text(id)));

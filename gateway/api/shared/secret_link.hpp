@@ -11,6 +11,8 @@
 
 namespace resalehub {
 
+inline constexpr milliseconds secret_link_lifetime = std::chrono::days{30};
+
 enum class link_validity : std::uint8_t { forged, expired, valid };
 
 std::string link_secret_of(const secrets& keys, const entity_id& id, instant issued_at);
