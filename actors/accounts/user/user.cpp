@@ -374,6 +374,7 @@ RESALEHUB_SENDERS(
         sent_by::staff},
     sent<end_invitation>{sent_by::staff | sent_by::gateway},
     sent<close_cart, check_standing>{sent_by::entity<checkout_id>},
+    sent<check_verified_email>{sent_by::entity<balance_id>},
     sent<merge_guest_cart, adopt_cart>{sent_by::entity<cart_id>},
     sent<note_completed_order>{sent_by::entity<order_id>},
     sent<confirm_viewer>{sent_by::entity<wishlist::wishlist_id, saved_searches::saved_searches_id>},
@@ -568,20 +569,19 @@ static const retention_rule retention{
 /// Defined in user_queries.cpp.
 result<reply_value> ask(const state& s, const query& q, const context& ctx);
 
-RESALEHUB_ENTITY_KIND("user", .transitions = table.describe(),
-                      .event_types = describe_events(user_events, dispute_alert_events,
-                                                     approval_alert_events, change_alert_events,
-                                                     decline_alert_events, trouble_alert_events,
-                                                     chargeback_alert_events, work_alert_events,
-                                                     summary_alert_events, membership_events),
-                      .hidden = {"password_hash", "app_seed"},
-                      .personal_data = personal_data_use::exported_view,
-                      .at_trial_end = trial_fate::kept, .retention = &retention,
-                      .indexes = {staff_list::rule,
-                                  {"restricted", row_slot::id_ends_key},
-                                  {"staff", row_slot::id_ends_key},
-                                  {"members", row_slot::id_ends_key},
-                                  {"businesses", row_slot::id_ends_key, 8},
-                                  {"declarations", row_slot::id_in_index_name}})
+RESALEHUB_ENTITY_KIND(
+    "user", .transitions = table.describe(),
+    .event_types = describe_events(user_events, dispute_alert_events, approval_alert_events,
+                                   change_alert_events, decline_alert_events, trouble_alert_events,
+                                   safeguard_alert_events, chargeback_alert_events,
+                                   work_alert_events, summary_alert_events, membership_events),
+    .hidden = {"password_hash", "app_seed"}, .personal_data = personal_data_use::exported_view,
+    .at_trial_end = trial_fate::kept, .retention = &retention,
+    .indexes = {staff_list::rule,
+                {"restricted", row_slot::id_ends_key},
+                {"staff", row_slot::id_ends_key},
+                {"members", row_slot::id_ends_key},
+                {"businesses", row_slot::id_ends_key, 8},
+                {"declarations", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::user
