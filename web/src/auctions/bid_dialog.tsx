@@ -236,9 +236,7 @@ export function BuyNowDialog(props: DialogProps & { price: Money }) {
   const [price] = useState(props.price);
   const total = withBuyerFee(price, auction.buyer_fee);
   const country = useCountry(listing);
-  const terms = useStorefront().safeguards.on
-    ? t.auctions.payAtOnce
-    : t.auctions.binding({ time: formatDuration(auction.payment_s) });
+  const terms = t.auctions.payAtOnce;
   async function buy() {
     const params = { path: { id: listing.id }, query: { country } };
     await bodyOf(api.POST('/v1/listings/{id}/auction/buy-now', { params, body: { expected_price: price } }));

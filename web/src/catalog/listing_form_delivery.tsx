@@ -9,7 +9,7 @@ import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
 import { countryChoices, offeredCountries } from '../market/countries';
 import { limitsOf } from '../market/delivery_table';
 import { useHomeCountry } from '../market/home_country';
-import { reloadStorefront, translate, useStorefront } from '../market/storefront';
+import { isLifted, reloadStorefront, translate, useStorefront } from '../market/storefront';
 import { countryName, formatMoney, type Money, parseMoney } from '../texts/format';
 import { currentLanguage, useTexts } from '../texts/language';
 import { Checkbox } from '../ui/forms/checkbox';
@@ -33,15 +33,17 @@ const cheapest = (prices: (Money | undefined)[]) =>
 
 export function DeliveryFields({ value, onChange, item }: DeliveryFieldsProps) {
   const t = useTexts();
-  const { revision, delivery: table, safeguards } = useStorefront();
+  const { revision, delivery: table, currency, safeguards } = useStorefront();
   useHomeCountry(); // loads the addresses, whose country is the default
   // A market that has saved no settings may be in an upgrade, during which listings cannot have sizes.
   useEffect(() => void (revision === 0 && reloadStorefront()), [revision]);
   const choice = resolveDelivery(value, item);
   const { way, from, priceTo } = choice;
   const set = (members: DeliveryEntry) => onChange({ ...value, ...members });
+  // Only the server knows what the amount is worth in another currency.
+  const free = item.currency === currency ? safeguards.postage_without_fee : 0;
   const bearsFee = [way === ownPrice && choice.standard, choice.express, choice.hasPickup && value.pickup].some(
-    (typed) => typed && (parseMoney(typed, item.currency)?.amount ?? 0) > safeguards.postage_without_fee,
+    (typed) => typed && (parseMoney(typed, item.currency)?.amount ?? 0) > free,
   );
   const amountField = (name: 'standard' | 'express' | 'pickup', text: string) => (
     <Field
@@ -95,10 +97,10 @@ export function DeliveryFields({ value, onChange, item }: DeliveryFieldsProps) {
         </>
       )}
       {choice.hasPickup && value.pickup !== undefined && amountField('pickup', value.pickup)}
-      {safeguards.on && bearsFee && (
+      {bearsFee && !isLifted(safeguards.postage_without_fee) && (
         <p className="quiet delivery-note" role="status">
           {t.delivery.feeOnPostage({
-            amount: formatMoney({ amount: safeguards.postage_without_fee, currency: item.currency }),
+            amount: formatMoney({ amount: safeguards.postage_without_fee, currency }),
           })}
         </p>
       )}

@@ -18,7 +18,7 @@ export function useCaution(readerId?: string, listingId?: string | null, order?:
 
 /** Returns true if the safeguards may hold this person's links for a moderator. */
 export function useMayBeHeld(authorId?: string): boolean {
-  const enabled = useStorefront().safeguards.on && !!authorId;
+  const enabled = useStorefront().safeguards.spam_holds && !!authorId;
   const author = useQuery({ ...personQuery(authorId ?? ''), enabled }).data;
   return enabled && (author?.is_newcomer ?? true);
 }

@@ -22,7 +22,7 @@ export default function Ranking() {
         <h2>{t.otherTitle}</h2>
         <p>{t.other}</p>
         {auctions && <p>{t.endsSoon}</p>}
-        {safeguards.on && safeguards.mixed_pages && <p>{t.mixed}</p>}
+        {safeguards.mixed_pages && <p>{t.mixed}</p>}
         <h2>{t.sponsoredTitle}</h2>
         <p>{t.sponsored}</p>
         <p>{t.auction}</p>

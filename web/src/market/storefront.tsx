@@ -56,3 +56,6 @@ export function fieldsOf(category: string, categories = storefront().categories)
   const all = pathTo(category, categories).flatMap((one) => one.fields);
   return [...new Map(all.map((field) => [field.id, field])).values()];
 }
+
+/** Returns true for an amount of the safeguards that limits nothing. */
+export const isLifted = (amount: number): boolean => amount >= 1_000_000_000_000;

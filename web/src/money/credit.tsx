@@ -1,4 +1,4 @@
-/** A person's used credit. It shows nothing without the safeguards, or while none is used. */
+/** A person's used credit. It shows nothing if the limit is lifted, or while none is used. */
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 
@@ -14,14 +14,13 @@ const day = (time: string) => formatDate(time, { dateStyle: 'medium' });
 /** With `personId`, it is the view of support. */
 export function Credit({ personId: id }: { personId?: string }) {
   const t = useTexts().credit;
-  const { currency, safeguards } = useStorefront();
+  const { currency } = useStorefront();
   const { data } = useQuery({
     queryKey: ['credit', id],
     queryFn: () =>
       id
         ? bodyOf(api.GET('/v1/admin/users/{id}/credit', { params: { path: { id } } }))
         : bodyOf(api.GET('/v1/me/credit')),
-    enabled: safeguards.on,
     staleTime: 0,
   });
   if (!data || data.limit === null || data.advances + data.costs + data.debits.length === 0) return null;

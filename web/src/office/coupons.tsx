@@ -3,7 +3,7 @@ import { useState } from 'react';
 
 import { api, bodyOf } from '../api/client';
 import { reload } from '../api/queries';
-import { useStorefront } from '../market/storefront';
+import { isLifted, useStorefront } from '../market/storefront';
 import { formatMoney } from '../texts/format';
 import { useToolTexts } from '../texts/tool_texts';
 import { CouponForm, couponTerms, couponUses } from '../trade/sell_coupons';
@@ -97,7 +97,7 @@ export default function Coupons() {
         <section className="list-panel" aria-labelledby="new-coupon">
           <h2 id="new-coupon">{t.lists.newCoupon}</h2>
           <p className="quiet">{t.lists.newCouponHint}</p>
-          {safeguards.on && <p className="quiet">{t.lists.couponBudget({ amount: budget })}</p>}
+          {!isLifted(safeguards.coupon_budget) && <p className="quiet">{t.lists.couponBudget({ amount: budget })}</p>}
           <CouponForm
             currency={currency}
             path="/v1/admin/coupons"

@@ -45,8 +45,7 @@ export function ModerateLink({ target }: { target: string }) {
 
 /** Says what a block does in this market. */
 export function useBlockEffect() {
-  const t = useTexts().moderation;
-  return useStorefront().safeguards.on ? t.blockStopsPurchases : t.blockAllowsPurchases;
+  return useTexts().moderation.blockStopsPurchases;
 }
 
 export function BlockButton({ id }: { id: string }) {

@@ -16,7 +16,7 @@ import { ThrowawayDomains } from './throwaway_domains';
 type Safeguards = Storefront['safeguards'];
 type Amount = 'credit' | 'postage_without_fee' | 'coupon_budget';
 type Limit = keyof typeof ranges;
-type Rule = Exclude<keyof Safeguards, Amount | Limit | 'on'>;
+type Rule = Exclude<keyof Safeguards, Amount | Limit | 'on' | 'currency'>;
 
 const ranges = {
   contacts_per_day: { min: 1, max: 100_000 },
@@ -24,7 +24,7 @@ const ranges = {
   forms_per_hour: { min: 0, max: 1_000_000 },
   declines_per_hour: { min: 1, max: 1_000_000 },
 };
-const amountMax = 1_000_000_000;
+const amountMax = 1_000_000_000_000;
 /** In minor units: by how much the postage of the example exceeds the setting. */
 const exampleExcess = 1000;
 /** The text of the example names this number. */
@@ -33,6 +33,7 @@ const exampleUses = 100;
 export default function SafeguardsPage() {
   const t = useOwnerTexts().safeguards;
   const [{ on }, set] = useSafeguards();
+  const isInForce = useStorefront().safeguards.on;
   const isRefused = useDraft().problems.some(({ pointer }) => pointer.startsWith('/safeguards/'));
   return (
     <OwnerPage title={t.title} intro={t.intro}>
@@ -43,7 +44,7 @@ export default function SafeguardsPage() {
         <ProblemAt pointer="/safeguards" />
         <ProblemAt pointer="/safeguards/on" />
       </Panel>
-      {on && (
+      {on && isInForce && (
         <details className="owner-fold" open={isRefused || undefined}>
           <summary>{t.single}</summary>
           <div className="owner-column">
@@ -55,19 +56,23 @@ export default function SafeguardsPage() {
   );
 }
 
-/** Until the owner has chosen, the document has no safeguards, and the storefront has those of the server. */
+/**
+ * Until the owner has chosen, the document has no safeguards, or amounts without a currency. The storefront has the
+ * values in force. Lifted ones are never saved, so that turning the safeguards on restores the earlier ones.
+ */
 function useSafeguards() {
   const { draft, change } = useDraft();
   const inForce = useStorefront().safeguards;
+  const chosen = draft.safeguards;
+  const shown = inForce.on && !chosen?.currency ? inForce : (chosen ?? inForce);
   const set = (members: Partial<Safeguards>) =>
-    change((next) => (next.safeguards = { ...(next.safeguards ?? inForce), ...members }));
-  return [draft.safeguards ?? inForce, set] as const;
+    change((next) => (next.safeguards = { ...(inForce.on ? shown : chosen), ...members } as Safeguards));
+  return [{ ...shown, currency: shown.currency ?? draft.currency }, set] as const;
 }
 
 function Parts() {
   const t = useOwnerTexts().safeguards;
-  const { currency } = useDraft().draft;
-  const [{ credit, postage_without_fee, coupon_budget }] = useSafeguards();
+  const [{ credit, postage_without_fee, coupon_budget, currency }] = useSafeguards();
   const money = (amount: number) => formatMoney({ amount, currency }, 'short');
   return (
     <>
@@ -107,8 +112,8 @@ function Parts() {
 
 function AmountPart({ name, example }: { name: Amount; example: string }) {
   const t = useOwnerTexts();
-  const { currency } = useDraft().draft;
   const [safeguards, set] = useSafeguards();
+  const { currency } = safeguards;
   const max = formatMoney({ amount: amountMax, currency }, 'short');
   return (
     <Panel title={t.owner.parts[name]} hint={t.safeguards.hints[name]}>

@@ -48,9 +48,7 @@ export function Steps({ defaults, presets }: { defaults: Settings; presets: Pres
   const mistakes = step === 'fees' ? mistakesInFees(t, answers) : nameMistakes;
 
   const saving = useAction(async () => {
-    // The server fills in the defaults of the other safeguards.
-    const guarded = { ...document, safeguards: { on: true } } as Settings;
-    await saveSettings(guarded, 0).catch(async (error) => {
+    await saveSettings(document, 0).catch(async (error) => {
       // Somebody else has made the first settings. The page says so once it has loaded them.
       if (error instanceof Problem && error.status === 412) await queryClient.refetchQueries(defaultsQuery);
       throw error;
