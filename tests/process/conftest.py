@@ -12,6 +12,7 @@ from harness import books  # noqa: E402
 from harness.asyncapi import check_every_frame  # noqa: E402
 from harness.document import check_every_response, document_of  # noqa: E402
 from harness.node import Node  # noqa: E402
+from harness.safeguards import lift  # noqa: E402
 from harness.shims import ShiftedClock  # noqa: E402
 from harness.story import Market  # noqa: E402
 
@@ -34,11 +35,13 @@ def clock():
 
 @pytest.fixture(scope="module")
 def node(request):
-    """A node for all tests of the file, started with the file's OPTIONS. It follows `clock` if the
-    file sets HAS_SHIFTED_CLOCK."""
+    """A node for all tests of the file, started with the file's OPTIONS, and without the safeguards
+    that the file names in LIFTED. It follows `clock` if the file sets HAS_SHIFTED_CLOCK."""
     is_shifted = getattr(request.module, "HAS_SHIFTED_CLOCK", False)
     clock = request.getfixturevalue("clock") if is_shifted else None
     with Node(getattr(request.module, "OPTIONS", None), clock=clock) as running:
+        if names := getattr(request.module, "LIFTED", None):
+            lift(running, *names)
         yield running
 
 

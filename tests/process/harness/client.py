@@ -1,6 +1,7 @@
 """An HTTP client with one persistent connection. It checks the headers that every response must
 have."""
 
+import email.utils
 import http.client
 import json
 import select
@@ -45,6 +46,14 @@ class Response:
     @property
     def replayed(self):
         return self.field("Idempotent-Replayed") == "true"
+
+    @property
+    def time(self):
+        """The node's time in seconds since 1970."""
+        return email.utils.parsedate_to_datetime(self.field("Date")).timestamp()
+
+    def is_problem(self, status, code):
+        return self.status == status and bool(self.body) and self.json["code"] == code
 
     def expect(self, *statuses):
         """Checks the status and returns the JSON body."""
@@ -91,6 +100,8 @@ def check_problem(response):
 class Client:
     """Sends requests to one listener, with `token` as access token if given. Not thread-safe."""
 
+    authenticator = None  # of codes.py; with one, the client proves its second factor when asked
+
     def __init__(self, address, token=None, seconds=30):
         self.address = address
         self.token = token
@@ -108,6 +119,13 @@ class Client:
         if if_match is not None:
             fields["If-Match"] = if_match
         fields |= headers or {}
+        response = self.checked_exchange(method, path, body, fields)
+        if self.authenticator and response.is_problem(403, "second_factor_required"):
+            self.authenticator.prove(self, response.time)
+            return self.checked_exchange(method, path, body, fields)
+        return response
+
+    def checked_exchange(self, method, path, body, fields):
         response = self.exchange(method, path, body, fields)
         check_common(response)
         for observe in observers:

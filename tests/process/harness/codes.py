@@ -6,8 +6,10 @@ import random
 import time
 from urllib.parse import quote
 
-from harness.story import PASSWORD
 from harness.waiting import wait_until
+
+PASSWORD = "correct horse battery staple"
+APP_STEP_S = 30
 
 
 def fresh_phone():
@@ -52,17 +54,37 @@ def wrong(entry):
 
 def app_code(key, now=None):
     """Returns what an authenticator app shows (RFC 6238)."""
-    counter = int((now or time.time()) // 30).to_bytes(8, "big")
+    counter = int((now or time.time()) // APP_STEP_S).to_bytes(8, "big")
     mac = hmac.digest(base64.b32decode(key.replace(" ", "")), counter, "sha1")
     offset = mac[-1] & 15
     return f"{int.from_bytes(mac[offset:offset + 4], 'big') % 2**31 % 10**6:06}"
 
 
+class Authenticator:
+    """An app that a person adds as second factor. Their session has then proved that factor."""
+
+    def __init__(self, person, now=None):
+        response = person.api.post("/v1/me/authenticator-key")
+        offer = response.expect(200)
+        self.key = offer["key"]
+        self.used_at = now or response.time
+        body = {"token": offer["token"], "code": app_code(self.key, self.used_at)}
+        added = person.api.post("/v1/me/authenticator", body).expect(201)
+        self.recovery_codes = added["recovery_codes"]
+
+    def prove(self, api, now):
+        """Enters the app's code, or a recovery code if the app shows none that is unused."""
+        if now // APP_STEP_S > self.used_at // APP_STEP_S:
+            self.used_at, code = now, app_code(self.key, now)
+        else:
+            code = self.recovery_codes.pop()
+        api.post("/v1/auth/second-factor/code", {"code": code}).expect(204)
+
+
 def add_app(person, now=None):
-    """Returns the key and the recovery codes. The session has then proved its second factor."""
-    offer = person.api.post("/v1/me/authenticator-key").expect(200)
-    body = {"token": offer["token"], "code": app_code(offer["key"], now)}
-    return offer["key"], person.api.post("/v1/me/authenticator", body).expect(201)["recovery_codes"]
+    """Returns the key and the recovery codes, for a test that enters the codes itself."""
+    app = Authenticator(person, now)
+    return app.key, app.recovery_codes
 
 
 def with_password(person, password=PASSWORD):

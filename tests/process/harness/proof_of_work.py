@@ -32,6 +32,6 @@ def prove_work(api) -> dict[str, str]:
 def post_with_work(api, path: str, body: dict):
     """Sends a form, and repeats it with a proof of work if the market asks for one."""
     response = api.post_with_key(path, body)
-    if response.status == 403 and response.json["code"] == "work_required":
+    if response.is_problem(403, "work_required"):
         return api.post_with_key(path, body, headers=prove_work(api))
     return response

@@ -1,18 +1,23 @@
 """Users of the marketplace: each method is one call of the API, which must succeed."""
 
+import contextlib
+import itertools
 import uuid
 import weakref
 
 from harness.client import Client, RetryingClient, fresh_key
+from harness.codes import PASSWORD, Authenticator
 from harness.live import Live
 from harness.proof_of_work import post_with_work
+from harness.safeguards import try_to_lift_form_limit
 from harness.waiting import wait_until
 
-PASSWORD = "correct horse battery staple"
 CARD = "pm_card_visa"
 DECLINED_CARD = "pm_card_visa_chargeDeclined"
 CARD_WITH_SECOND_STEP = "pm_card_authenticationRequired"
 SILENT_CARD = "pm_sandbox_timeout"
+EQUAL_TITLES_MAX = 20  # a newcomer's further listings with one title wait for staff
+model_numbers = itertools.count(1)
 
 
 def euros(amount):
@@ -23,6 +28,11 @@ def bicycle(**other):
     """Returns the body of a request that creates a listing."""
     return {"title": "Blue bicycle", "description": "Rides well.", "category": "bikes",
             "condition": "good", "price": euros(4500), "quantity": 1} | other
+
+
+def other_bicycle(**other):
+    """Like bicycle(), but with a description of its own, so that it is no repeated listing."""
+    return bicycle(description=f"Rides well. Model {next(model_numbers)}.") | other
 
 
 class Market:
@@ -42,6 +52,17 @@ class Market:
     def operator(self):
         return self.client_class(self.admin)
 
+    def post_form(self, path, body, api=None):
+        """Sends a sign-up or a visitor's form, also beyond the rate that needs no proof of work."""
+        api = api or self.visitor()
+        response = api.post_with_key(path, body)
+        if not response.is_problem(403, "work_required"):
+            return response
+        if self.admin:
+            with contextlib.closing(self.operator()) as operator:
+                try_to_lift_form_limit(operator)
+        return post_with_work(api, path, body)
+
     def person(self, name="Ada"):
         """Signs up a new user."""
         return Person(self, name)
@@ -53,8 +74,13 @@ class Market:
         return person
 
     def staff(self, role, name="Stella"):
-        """Signs up a new moderator, support agent or administrator."""
+        """Signs up a new moderator, support agent or administrator, who has a second factor and
+        proves it whenever the market asks."""
         person = self.person(name)
+        person.api.authenticator = Authenticator(person)
+        return self.give_role(person, role)
+
+    def give_role(self, person, role):
         operator = self.operator()
         operator.put(f"/admin/users/{person.id}/roles", {"roles": [role]}).expect(200)
         operator.close()
@@ -82,14 +108,15 @@ class RetryingMarket(Market):
 
 
 class Person:
+    draft_count = 0
+
     def __init__(self, market, name="Ada", email=None):
         self.market = market
         self.name = name
         self.email = email or f"{uuid.uuid4().hex}@example.org"
         self.api = market.client_class(market.http)
-        self.session = post_with_work(self.api, "/v1/auth/signup", {
-            "email": self.email, "password": PASSWORD, "display_name": name}).expect(201)
-        self.use_session(self.session)
+        body = {"email": self.email, "password": PASSWORD, "display_name": name}
+        self.use_session(market.post_form("/v1/auth/signup", body, self.api).expect(201))
 
     def use_session(self, session):
         """Uses the tokens of this session from now on."""
@@ -102,7 +129,10 @@ class Person:
         """Opens another session of the same user. Returns it with a client of its own."""
         session = Client(self.market.http).post(
             "/v1/auth/login", {"email": self.email, "password": PASSWORD}).expect(200)
-        return session, Client(self.market.http, session["access_token"])
+        api = Client(self.market.http, session["access_token"])
+        if hasattr(self, "api"):
+            api.authenticator = self.api.authenticator
+        return session, api
 
     def create_key(self, *scopes):
         body = {"name": "Stock sync", "scopes": scopes}
@@ -117,7 +147,10 @@ class Person:
         return self.api.post("/v1/me/seller", {}).expect(200)
 
     def draft(self, **fields):
-        return self.api.post_with_key("/v1/listings", bicycle(**fields)).expect(201)
+        self.draft_count += 1
+        if self.draft_count > EQUAL_TITLES_MAX:
+            fields.setdefault("title", f"Blue bicycle {self.draft_count}")
+        return self.api.post_with_key("/v1/listings", other_bicycle(**fields)).expect(201)
 
     def publish(self, listing):
         return self.api.post(f"/v1/listings/{listing['id']}/publish").expect(200)
