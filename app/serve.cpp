@@ -111,6 +111,7 @@ class server {
     stop_disk_work();
     connections_.stop();
     invitation_.reset();
+    safeguard_watch_.reset();
     backups_.stop();
     backup_watch_.stop();
     bucket_claim_ticker_.reset();
@@ -234,6 +235,7 @@ std::optional<payment_mode> server::stop() {
   stop_disk_work();
   connections_.stop();
   invitation_.reset();
+  safeguard_watch_.reset();
   backups_.stop();
   backup_watch_.stop();
   bucket_claim_ticker_.reset();

@@ -367,7 +367,7 @@ result<decision<event>> handle(const state& s, const proceed&, const context& ct
     continue_closing(d);
   } else if (month && !d.has_noticed_end && accounting::end_of(*month) + closing_delay <= ctx.now) {
     closing_started e{.month = *month};
-    if (can_read_copies(d.s, *month, ctx)) e.reads_copies = true;
+    if (can_read_copies(d.s, *month)) e.reads_copies = true;
     d.add(e);
     continue_closing(d);
   } else {
