@@ -1,4 +1,4 @@
-"""The setting `safeguards`: its default, its history and files, and the advice to turn it on."""
+"""The setting `safeguards`: its default, what lifting it does, and its history and files."""
 
 import json
 
@@ -7,6 +7,8 @@ from harness.fake_stripe import FakeStripe
 from harness.market import change_market, owner
 from harness.node import run_program
 from harness.operating import run_with_options
+from harness.safeguards import LIFTED_VALUES
+from harness.story import Market
 from harness.waiting import wait_until
 
 SMALL = {"cluster.partitions": 1}
@@ -17,28 +19,58 @@ def recommended(admin):
     return admin.api.get("/v1/admin/market/checklist").expect(200)["recommended"]
 
 
-def test_the_storefront_and_a_preview_have_the_safeguards_of_the_option(start_node):
-    node = start_node(SMALL | {"safeguards.enabled": True})
+def in_force(node):
+    return Client(node.http).get("/v1/market/storefront").expect(200)["safeguards"]
+
+
+def test_a_market_has_the_safeguards_without_any_option_or_setting(start_node):
+    node = start_node(SMALL)
     document = Client(node.http).get("/v1/market").expect(200)
     assert document["safeguards"] is None
-    assert Client(node.http).get("/v1/market/storefront").json["safeguards"]["on"]
+    assert (in_force(node)["on"], in_force(node)["credit"]) == (True, 5000)
     assert Client(node.admin).post("/admin/market/preview", document).json["safeguards"]["on"]
     assert "ok       safeguards.enabled" in run_with_options(node, "doctor")[1]
 
+    market = Market(node.http, node.admin)
+    admin = market.give_role(market.person(), "administrator")
+    admin.api.get("/v1/admin/exports/people").expect_problem(403, "second_factor_required")
 
-def test_the_safeguards_are_recommended_until_they_are_saved(start_node):
+
+def test_off_lifts_the_limits_and_keeps_what_has_no_switch(start_node):
+    node = start_node(SMALL | {"safeguards.enabled": False})
+    wait_until(lambda: "safeguards_off" in node.log_text(), "the log names the choice")
+    lifted = in_force(node)
+    assert {name: lifted[name] for name in LIFTED_VALUES} == LIFTED_VALUES
+    assert not lifted["on"] and lifted["credit"] == lifted["coupon_budget"] == 10**12
+
+    market = Market(node.http, node.admin)
+    seller, buyer = market.seller(), market.person()
+    assert seller.api.get("/v1/me/credit").expect(200)["limit"] is None
+    seller.api.put(f"/v1/me/blocks/{buyer.id}").expect(200, 204)
+    wanted = {"listing_id": seller.sell()["id"], "quantity": 1}
+    assert buyer.api.post_with_key("/v1/checkouts", wanted).status == 403
+
+    change_market(node, safeguards={"credit": 700})
+    assert (in_force(node)["on"], in_force(node)["credit"]) == (True, 700)
+
+
+def test_real_money_ignores_the_option_and_refuses_the_setting(start_node):
     with FakeStripe() as stripe:
-        node = start_node(SMALL | stripe.node_options())
-        admin = owner(node)
-        wait_until(lambda: "safeguards_off" in node.log_text(), "the log recommends them")
-        status, printed = run_with_options(node, "doctor")
-        assert status == 0 and "warning  safeguards.enabled" in printed, printed
-        others = ["no_second_factor", "no_first_sales_hold", "development_stage"]
-        assert recommended(admin) == ["no_safeguards", *others]
+        node = start_node(SMALL | stripe.node_options() | {"safeguards.enabled": False})
+        assert in_force(node)["on"] and in_force(node)["staff_second_factor"]
+        operator = Client(node.admin)
+        lifted = operator.get("/admin/market").expect(200) | {"safeguards": {"on": False}}
+        refusal = operator.put("/admin/market", lifted).expect_problem(422, "validation_failed")
+        assert [one["pointer"] for one in refusal["errors"]] == ["/safeguards/on"]
 
-        change_market(node, safeguards=ON)
-        assert recommended(admin) == others
-        assert admin.api.get_all("/v1/admin/market/revisions")[0]["changed"] == ["/safeguards"]
+
+def test_the_checklist_asks_for_the_second_factor_of_staff(start_node):
+    node = start_node(SMALL)
+    admin = owner(node)
+    assert recommended(admin) == []
+    change_market(node, safeguards=ON)
+    assert recommended(admin) == ["no_second_factor"]
+    assert admin.api.get_all("/v1/admin/market/revisions")[0]["changed"] == ["/safeguards"]
 
 
 def test_a_file_changes_the_safeguards_only_if_it_mentions_them(start_node, tmp_path):
