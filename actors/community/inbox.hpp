@@ -59,6 +59,16 @@ struct device {
   device_id id;
   push_subscription subscription;
   instant created_at;
+  /// The session that has added the device. Without one, it gets no push until it is added again.
+  since_format<10, std::uint64_t> session = {};
+};
+/// The account sends this command whenever a session ends, and the inbox stores it as an event.
+/// Deliveries are not ordered: the highest `user_version` counts.
+struct session_notice {
+  std::uint64_t user_version = 0;
+  std::uint64_t started = 0;  ///< the number of the account's latest session
+  std::vector<std::uint64_t> open = {};
+  static constexpr std::uint32_t since_format = 10;
 };
 struct read_mark {
   std::uint64_t up_to;
@@ -86,7 +96,8 @@ struct gathering {
   instant started_at;
   notice_batch batch = {};
 };
-RESALEHUB_DESCRIBE(device, id, subscription, created_at)
+RESALEHUB_DESCRIBE(device, id, subscription, created_at, session)
+RESALEHUB_DESCRIBE(session_notice, user_version, started, open)
 RESALEHUB_DESCRIBE(read_mark, up_to, at)
 RESALEHUB_DESCRIBE(read_status, last_seq, marks, ahead)
 RESALEHUB_DESCRIBE(notice_batch, notices, unlisted)
@@ -105,9 +116,10 @@ struct state {
   std::uint64_t version = 0;
   personal<inbox::mail_status> mail_status = {};
   since_format<9, std::map<std::string, gathering>> gatherings = {};  ///< by the notices' name
+  since_format<10, session_notice> sessions = {};
 };
 RESALEHUB_DESCRIBE(state, contact, preferences, devices, status, held, retries, sms_day, sms_on_day,
-                   is_closed, version, mail_status, gatherings)
+                   is_closed, version, mail_status, gatherings, sessions)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -133,9 +145,11 @@ struct set_mail_status {
   mail_status status;
 };
 struct resume_emails {};  ///< Sent by the user, to make the mail status `open`.
-/// Sent by the user. An endpoint is stored only once.
+/// Sent by the user. An endpoint is stored only once, with the session that has added it last.
+/// Refused with session_revoked if that session has ended.
 struct add_device {
   push_subscription subscription;
+  since_format<10, std::uint64_t> session = {};
 };
 struct remove_device {  ///< Sent by the user.
   device_id id;
@@ -160,7 +174,7 @@ RESALEHUB_DESCRIBE(mark_some_read, seqs)
 RESALEHUB_DESCRIBE(set_preferences, preferences)
 RESALEHUB_DESCRIBE(stop_emails, topic)
 RESALEHUB_DESCRIBE(set_mail_status, email, status)
-RESALEHUB_DESCRIBE(add_device, subscription)
+RESALEHUB_DESCRIBE(add_device, subscription, session)
 RESALEHUB_DESCRIBE(remove_device, id)
 RESALEHUB_DESCRIBE(post_notice, notice)
 RESALEHUB_DESCRIBE(send_held, channel)
@@ -217,7 +231,7 @@ struct gathering_ended {
 using event = std::variant<notified, marked_read, contact_updated, preferences_set, device_added,
                            device_removed, notice_held, held_sent, sms_counted, retry_scheduled,
                            retry_started, closed, mail_status_set, read_ahead, notice_gathered,
-                           gathering_ended>;
+                           gathering_ended, session_notice>;
 RESALEHUB_DESCRIBE(notice_gathered, notice, id, created_at, at)
 RESALEHUB_DESCRIBE(gathering_ended, name)
 RESALEHUB_DESCRIBE(marked_read, mark)
@@ -273,7 +287,7 @@ RESALEHUB_PROTOCOL(
                  client_reply<preferences, set_preferences>, client_reply<device_view, add_device>,
                  no_reply<receive_events, update_contact, stop_emails, remove_device, send_held,
                           retry_message, receive_answer, erase_person, set_mail_status,
-                          resume_emails, post_notice, end_gathering>>,
+                          resume_emails, post_notice, end_gathering, session_notice>>,
     query_list<internal_reply<overview, read>>)
 
 }  // namespace resalehub::inbox

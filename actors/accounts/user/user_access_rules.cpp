@@ -44,11 +44,13 @@ since_format<8, fraud_measure> fraud_measure_of(const set_standing& c) {
 }
 
 /// A case does not lift a ban, and an appeal lifts only the restriction that it is about.
-bool may_change_standing(const state& s, const context& ctx) {
+bool may_change_standing(const state& s, const set_standing& c, const context& ctx) {
   if (ctx.is_from(sent_by::entity<restriction::restriction_id>))
     return s.access.restriction_id == restriction::restriction_id{ctx.caller};
-  return ctx.is_from(sent_by::staff_or_operator) ||
-         s.access.privileges.standing != account_standing::banned;
+  if (ctx.is_from(sent_by::staff_or_operator)) return true;
+  if (c.standing == account_standing::good)
+    return s.access.suspending_case && *s.access.suspending_case == ctx.caller;
+  return s.access.privileges.standing != account_standing::banned;
 }
 
 /// Returns null if the key is unknown, is for support, or the caller is not its owner.
@@ -150,11 +152,16 @@ result<decision<event>> handle(const state& s, const set_roles& c, const context
 }
 
 result<decision<event>> handle(const state& s, const set_standing& c, const context& ctx) {
-  if (c.standing == s.access.privileges.standing || !may_change_standing(s, ctx))
+  const bool suspends = c.standing == account_standing::suspended;
+  if (const auto& first = s.access.suspending_case; suspends && first && *first != ctx.caller)
+    return decision<event>{.events = {suspension_repeated{}}};
+  if (c.standing == s.access.privileges.standing || !may_change_standing(s, c, ctx))
     return decision<event>{};
   if (!s.access.privileges.roles.empty()) return staff_account_problem();
   decision<event> d;
   standing_set e{.standing = c.standing, .reason = c.reason};
+  if (suspends && !ctx.is_from(sent_by::staff_or_operator) && has_format<10>(ctx.format))
+    e.suspending_case = ctx.caller;
   if (const auto& earlier = s.access.restriction_id)
     d.effects.emplace_back(restriction::report_phase(*earlier, s.id, restriction::phase::ended));
   if (c.statement && c.standing != account_standing::good)
@@ -259,7 +266,9 @@ void apply_event(state& s, const roles_set& e) {
   s.access.privileges.roles = e.roles;
   s.access.invitations.reset();
 }
+void apply_event(state& s, const suspension_repeated&) { s.access.suspending_case.reset(); }
 void apply_event(state& s, const standing_set& e) {
+  s.access.suspending_case = e.suspending_case;
   s.access.privileges.standing = e.standing;
   s.access.privileges.standing_reason = e.reason;
   s.access.restriction_id = e.restriction_id;

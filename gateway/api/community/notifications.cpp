@@ -170,7 +170,10 @@ handler_result list_push_devices(request_context& context) {
 }
 
 handler_result add_push_device(request_context& context, const inbox::push_subscription& body) {
-  return send_to_inbox(context, inbox::add_device{body});
+  inbox::add_device command{.subscription = body};
+  if (has_format<10>(context.services().ports.entities.cluster_format()))
+    command.session = context.caller->session;
+  return send_to_inbox(context, command);
 }
 
 handler_result remove_push_device(request_context& context) {
@@ -263,7 +266,8 @@ api_resource notification_routes() {
            .responses = {json_response_spec<device_list>()}},
           {.at = {post, "/v1/devices"},
            .summary = "Adds the push subscription of a browser.",
-           .description = "The eleventh device replaces the oldest.",
+           .description = "The device is removed when this session ends. Adding it again moves it "
+                          "to the present session. The eleventh device replaces the oldest.",
            .handler = with_body<add_push_device>,
            .responses = {json_response_spec<inbox::device_view>(201),
                          json_response_spec<inbox::device_view>(200, "The device is known.")}},

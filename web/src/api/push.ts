@@ -14,6 +14,11 @@ async function deviceOf({ endpoint }: PushSubscription) {
   return (await bodyOf(api.GET('/v1/devices'))).data.find((device) => device.endpoint === endpoint);
 }
 
+async function addDevice(subscription: PushSubscription) {
+  const keys = subscription.toJSON().keys as { p256dh: string; auth: string };
+  await bodyOf(api.POST('/v1/devices', { body: { endpoint: subscription.endpoint, keys } }));
+}
+
 export async function pushStatus(): Promise<PushStatus> {
   // Safari on an iPhone or iPad has push only in a site that was opened from the home screen.
   const isInSafariTab = 'standalone' in navigator && !navigator.standalone && navigator.maxTouchPoints > 0;
@@ -30,9 +35,13 @@ export async function enablePush() {
   await navigator.serviceWorker.register('/service_worker.js');
   const { pushManager } = await navigator.serviceWorker.ready;
   const applicationServerKey = (await bodyOf(api.GET('/v1/devices'))).application_server_key;
-  const subscription = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey });
-  const keys = subscription.toJSON().keys as { p256dh: string; auth: string };
-  await bodyOf(api.POST('/v1/devices', { body: { endpoint: subscription.endpoint, keys } }));
+  await addDevice(await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey }));
+}
+
+/** A device ends with the session that has added it, so the browser moves its device to its present session. */
+export async function renewPush() {
+  const subscription = await currentSubscription();
+  if (subscription && (await deviceOf(subscription))) await addDevice(subscription);
 }
 
 export async function disablePush() {

@@ -51,6 +51,11 @@ export function Shell() {
   useEffect(() => {
     if (me) void sendWaitingMessages(me.id);
   }, [me]);
+  const accountId = me?.id;
+  useEffect(() => {
+    if (accountId && 'Notification' in window && Notification.permission === 'granted')
+      import('../api/push').then(({ renewPush }) => renewPush()).catch(() => undefined); // the next visit tries again
+  }, [accountId]);
   return (
     <>
       <a className="skip" href="#main">
