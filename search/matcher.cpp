@@ -35,8 +35,8 @@ attributes attributes_of(const card& listing, instant created_at) {
           .ends_at = listing.auction ? listing.auction->ends_at.value_or(instant{}) : instant{},
           .created_at = created_at,
           .amount = listing.price.amount,
-          .latitude_e6 = static_cast<std::int32_t>(at.latitude_e6.value),
-          .longitude_e6 = static_cast<std::int32_t>(at.longitude_e6.value),
+          .latitude_e6 = static_cast<std::int32_t>(rounded_degrees_e6(at.latitude_e6.value)),
+          .longitude_e6 = static_cast<std::int32_t>(rounded_degrees_e6(at.longitude_e6.value)),
           .condition = listing.condition,
           .id = listing.id,
           .seller = listing.seller_id,
@@ -118,6 +118,7 @@ hit_view matcher::make_view(document listing, std::vector<snippet_part> snippet)
                 .snippet = std::move(snippet),
                 .distance_m = {},
                 .match = match_kind_of(request_.words)};
+  round_position(view.card.location);
   if (listing.bumped_at) view.bumped = true;
   view.seller.id = view.card.seller_id;
   view.buyer_price = view.card.price;  // `show_by_settings` adds the buyer's fee

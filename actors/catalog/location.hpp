@@ -1,5 +1,6 @@
 #pragma once
-/// The place where an item is. Everybody can read it, so clients should round the position.
+/// The place where an item is. Everybody can read it, so its position is rounded when it is stored.
+/// Stored listings and search documents may have exact positions, so their readers round them, too.
 
 #include <optional>
 
@@ -19,7 +20,8 @@ struct coordinates {
 //! The place of an item. Everybody can read it.
 struct item_location {
   personal<text<0, 80>> place;  //!< A name to show, such as that of a town; may be empty.
-  //! Round them, because they are public. If they are null, a search with `near` omits the listing.
+  //! The market rounds them to 0.01°, about a kilometre. If they are null, a search with `near`
+  //! omits the listing.
   std::optional<resalehub::coordinates> coordinates = {};
   //! A country of the market as an ISO 3166 code, such as `DE`. Null if not stated.
   std::optional<personal<text<2, 2, text_form::printable_ascii>>> country = {};
@@ -27,5 +29,17 @@ struct item_location {
 };
 RESALEHUB_DESCRIBE(coordinates, latitude_e6, longitude_e6)
 RESALEHUB_DESCRIBE(item_location, place, coordinates, country)
+
+/// Rounds millionths of a degree to hundredths, which is about a kilometre.
+constexpr std::int64_t rounded_degrees_e6(std::int64_t exact) {
+  return (exact + (exact < 0 ? -5'000 : 5'000)) / 10'000 * 10'000;
+}
+
+inline void round_position(std::optional<item_location>& location) {
+  if (!location || !location->coordinates) return;
+  auto& at = *location->coordinates;
+  at.latitude_e6.value = rounded_degrees_e6(at.latitude_e6.value);
+  at.longitude_e6.value = rounded_degrees_e6(at.longitude_e6.value);
+}
 
 }  // namespace resalehub

@@ -133,6 +133,7 @@ decision_result handle(const state& s, const create& c, const context& ctx) {
 decision_result handle(const state& s, const edit& c, const context& ctx) {
   TRY_VOID(table.next(s.phase, c, role::seller));
   edited e{.changes = c.body, .at = ctx.now};
+  round_position(e.changes.values.location);
   auto wanted = s.details;
   e.changes.apply_to(wanted);
   TRY(after, check_details(std::move(wanted), &s.details, ctx));
@@ -140,7 +141,7 @@ decision_result handle(const state& s, const edit& c, const context& ctx) {
   e.changes.set(&details::delivery, std::move(after.delivery));
   e.changes.remove_unchanged(s.details);
   if (s.phase == phase::pending_review) return review_correction(s, c, std::move(e));
-  if (!is_private(s.phase)) return review_edit(s, c, std::move(e));
+  if (!is_private(s.phase)) return review_edit(s, c, std::move(e), ctx);
   if (e.changes.is_empty()) return decision<event>{};
   return decision<event>{.events = {std::move(e)}};
 }
@@ -450,6 +451,7 @@ view view_of(const state& s, const entity_id& viewer) {
                                    : std::nullopt,
              .extras = is_seller ? extras_view_of(s) : std::nullopt,
              .auction = auctions::shown_summary(s)};
+  round_position(shown.details.location);
   if (!is_seller || !sku_of(s.details)) shown.details.sku.reset();
   return shown;
 }

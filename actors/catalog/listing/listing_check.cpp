@@ -74,6 +74,7 @@ void check_category_and_fields(details& wanted, const details* before, const con
 }  // namespace
 
 result<details> check_details(details wanted, const details* before, const context& ctx) {
+  round_position(wanted.location);
   TRY_VOID(check_images(wanted));
   TRY_VOID(check_delivery(wanted, before, ctx));
   if (ctx.settings) {

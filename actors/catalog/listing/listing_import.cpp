@@ -20,8 +20,11 @@ edit_body changes_of_line(const state& s, const import_line& line) {
   if (const auto given = sku_of(changes.values), known = sku_of(s.details);
       given && known && is_spoiled_sku(*given, *known))
     changes.values.sku = s.details.sku;
-  if (line.wanted && changes.values.location && s.details.location &&
-      is_same_place(*changes.values.location, *s.details.location))
+  auto shown = s.details.location;
+  round_position(shown);
+  round_position(changes.values.location);
+  if (const auto& given = changes.values.location;
+      given && shown && (*given == *shown || (line.wanted && is_same_place(*given, *shown))))
     changes.values.location = s.details.location;
   if (changes.values.fields && s.details.fields)
     changes.values.fields->insert(s.details.fields->begin(), s.details.fields->end());

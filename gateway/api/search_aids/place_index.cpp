@@ -31,7 +31,7 @@ std::string with_umlauts_spelled_out(std::string name) {
 
 entry make_entry(const geonames::town& town, std::string key, geonames::position at) {
   const auto rounded = [](std::int32_t e6) {
-    return (e6 + (e6 < 0 ? -5'000 : 5'000)) / 10'000 * 10'000;
+    return static_cast<std::int32_t>(rounded_degrees_e6(e6));
   };
   key.resize(std::min(key.size(), key_bytes_max));
   return {.key = std::move(key),
