@@ -206,6 +206,21 @@ void store_and_push(const state& s, const message& one, std::vector<effect>& eff
     push_change_notice(members_of(s), {.room_id = s.id, .last_seq = s.last_seq}, effects);
 }
 
+/// Takes the picture of a message off its public address, or puts it back. A listing or another
+/// message that shows the same picture keeps it public.
+void set_picture_hidden(const state& s, std::uint64_t seq, const std::optional<picture_id>& image,
+                        bool is_hidden, const context& ctx, decision<event>& d) {
+  if (!image || !has_format<10>(ctx.format)) return;
+  std::optional<unshown_use> before;
+  if (s.unshown_pictures && s.unshown_pictures->contains(seq)) before = s.unshown_pictures->at(seq);
+  const auto after = is_hidden ? std::optional{unshown_use::hidden} : std::nullopt;
+  if (before == after || before == unshown_use::withdrawn) return;
+  d.events.emplace_back(picture_use_changed{.seq = seq, .use = after});
+  const picture::id_list one{*image};
+  if (is_hidden) picture::report_uses<picture::count_hidden_use>({}, one, d.effects);
+  else picture::report_uses<picture::count_hidden_use>(one, {}, d.effects);
+}
+
 decision_result handle(const state& s, const post& c, const context& ctx) {
   if (reading_position_of(s, ctx.caller).standing.is_restricted) return account_suspended_problem();
   TRY_VOID(table.next(s.phase, c, role::member));
@@ -240,6 +255,7 @@ decision_result handle(const state& s, const post& c, const context& ctx) {
                      .warnings = made.warnings}};
   store_and_push(s, made, d.effects);
   picture::report_uses({}, picture::as_list(c.image), d.effects);
+  set_picture_hidden(s, made.seq, c.image, screened.hides(), ctx, d);
   return with_member_notifications(s, std::move(d), members_of(s), ctx.now);
 }
 
@@ -280,7 +296,11 @@ decision_result handle(const state& s, const change_message& c, const context& c
   decision<event> d{.events = {message_changed{changed}}, .reply = {reply_value{changed}}};
   moderation::submit(content_of(changed), screened, public_message, d.effects);
   store_and_push(s, changed, d.effects);
-  if (changed.deleted && found->image) picture::withdraw_use(*found->image, d.effects);
+  if (!changed.deleted || !found->image) return d;
+  picture::withdraw_use(*found->image, d.effects);
+  // A verdict on an earlier report must not hide this use, which no longer counts.
+  if (has_format<10>(ctx.format))
+    d.events.emplace_back(picture_use_changed{.seq = changed.seq, .use = unshown_use::withdrawn});
   return d;
 }
 
@@ -292,8 +312,10 @@ decision_result handle(const state& s, const moderation::verdict& c, const conte
   // The room does not know the version of an old message, but its own version is higher.
   changed.version = s.version + 1;
   changed.text = c.content.text;
+  const auto image = changed.image;
   if (!c.standing.is_public()) hide_content(changed);
   decision<event> d{.events = {message_moderated{changed}}};
+  set_picture_hidden(s, changed.seq, image, !c.standing.is_public(), ctx, d);
   store_and_push(s, changed, d.effects);
   return d;
 }

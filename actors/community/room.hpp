@@ -172,6 +172,12 @@ struct imported_history {
 };
 RESALEHUB_DESCRIBE(imported_history, messages, buyer_read_seq, seller_read_seq)
 
+/// The use of a picture whose message does not show it. Moderation has `hidden` the message, or its
+/// sender has deleted it and so `withdrawn` the use.
+BOOST_DEFINE_ENUM_CLASS(unshown_use, hidden, withdrawn)
+/// Beyond this number, the room forgets the oldest. A forgotten picture stays off its address.
+inline constexpr std::size_t unshown_pictures_max = 200;
+
 struct state {
   room_id id;
   room::phase phase = phase::absent;
@@ -190,11 +196,12 @@ struct state {
   std::optional<linked_deals> deals;
   bool awaits_open = false;  ///< see `awaits_open_set`
   std::optional<imported_history> imported = {};
+  since_format<10, std::map<std::uint64_t, unshown_use>> unshown_pictures = {};  ///< by `seq`
   static constexpr std::string_view packed_only_if_set[] = {"deals", "awaits_open", "imported"};
 };
 RESALEHUB_DESCRIBE(state, id, phase, subject, last_seq, last_message, changeable, last_changed_seq,
                    buyer_position, seller_position, is_closed, opened_at, reported_at,
-                   report_scheduled, version, deals, awaits_open, imported)
+                   report_scheduled, version, deals, awaits_open, imported, unshown_pictures)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -314,6 +321,10 @@ struct preferences_set {
 struct message_moderated {
   room::message message;
 };
+struct picture_use_changed {
+  std::uint64_t seq;
+  std::optional<unshown_use> use;  ///< empty: the message shows its picture again
+};
 struct block_set {
   user_id member;
   bool on;
@@ -348,7 +359,8 @@ struct fraud_announced {  ///< Also the data of the public event.
 using event = std::variant<opened, posted, read_marked, reported, report_scheduled, message_changed,
                            preferences_set, message_moderated, block_set, standing_notice, closed,
                            offer_linked, order_linked, awaits_open_set, adopted, message_adopted,
-                           fraud_announced>;
+                           fraud_announced, picture_use_changed>;
+RESALEHUB_DESCRIBE(picture_use_changed, seq, use)
 RESALEHUB_DESCRIBE(fraud_announced, sender_id)
 RESALEHUB_DESCRIBE(adopted, id, subject, at, is_closed, history, first_version)
 RESALEHUB_DESCRIBE(message_adopted, message)

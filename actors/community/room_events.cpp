@@ -155,6 +155,13 @@ void apply_event(state& s, const message_moderated& e) {
   std::erase_if(s.changeable, [&](const message& one) { return one.id == e.message.id; });
   apply_event(s, message_changed{e.message});
 }
+void apply_event(state& s, const picture_use_changed& e) {
+  auto& unshown = s.unshown_pictures ? *s.unshown_pictures : s.unshown_pictures.emplace();
+  unshown.erase(e.seq);
+  if (e.use && unshown.size() >= unshown_pictures_max) unshown.erase(unshown.begin());
+  if (e.use) unshown.emplace(e.seq, *e.use);
+  if (unshown.empty()) s.unshown_pictures.reset();
+}
 void apply_event(state& s, const block_set& e) {
   position_to_change(s, e.member).blocks = e.on;
   position_to_change(s, e.member).block_version = e.list_version;
