@@ -4,6 +4,7 @@
 #include <array>
 #include <set>
 
+#include "actors/accounts/user/user.hpp"
 #include "actors/entity/decision_draft.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
@@ -81,6 +82,11 @@ constexpr auto subscribe_tag = "subscribe";
 constexpr auto attempt_tag = "attempt";
 constexpr auto backlog_tag = "backlog";
 constexpr auto replay_tag = "replay";
+constexpr std::string_view epoch_tag_prefix = "epoch/";
+
+std::string tag_of(const epoch_check& check) {
+  return std::string{epoch_tag_prefix} + std::to_string(check.number);
+}
 
 bool exists(const state& s) { return s.phase != phase::absent && s.phase != phase::deleted; }
 bool is_visible_to(const state& s, const entity_id& viewer) {
@@ -147,6 +153,8 @@ void apply_event(state& s, const secret_rotated& e) {
 }
 void apply_event(state&, const pinged&) {}
 void apply_event(state&, const events_missed&) {}
+void apply_event(state& s, const epoch_check_began& e) { s.unconfirmed = e.check; }
+void apply_event(state& s, const epoch_check_ended&) { s.unconfirmed.reset(); }
 void apply_event(state& s, const enabled&) {
   s.phase = phase::active;
   s.details.disabled_reason.reset();
@@ -249,7 +257,7 @@ void start_reading(draft& d) {
 /// there is none, sets the timer for the next one and looks for more events.
 void continue_delivering(draft& d) {
   if (d.s.phase != phase::active && d.s.phase != phase::failing) return;
-  if (find_in_flight(d.s) != nullptr) return;
+  if (d.s.unconfirmed || find_in_flight(d.s) != nullptr) return;
   std::set<entity_id> entities;
   std::optional<instant> earliest;
   for (const auto& [seq, one] : d.s.open) {
@@ -338,12 +346,33 @@ void on_read_answer(draft& d, const receive_answer& c) {
   d.add(cursor_moved{cursor});
 }
 
+void begin_epoch_check(draft& d, const std::optional<std::uint64_t>& epoch) {
+  if (epoch) d.add(epoch_check_began{{.epoch = *epoch, .number = d.ctx.version}});
+}
+
+/// Call it once the endpoint is active. The account refuses if the password has changed before, and
+/// the event log reports any later change.
+void request_epoch_confirmation(draft& d) {
+  if (!d.s.unconfirmed) return;
+  auto request =
+      send_to(d.s.owner, user::confirm_epoch{d.s.unconfirmed->epoch}, tag_of(*d.s.unconfirmed));
+  request.is_idempotent = true;
+  d.add_effect(std::move(request));
+}
+
+void on_epoch_answer(draft& d, const receive_answer& c) {
+  if (!d.s.unconfirmed || c.tag != tag_of(*d.s.unconfirmed)) return;
+  d.add(epoch_check_ended{});
+  if (c.refused && d.s.phase != phase::disabled) d.add(disabled{disabled_reason::password_changed});
+}
+
 void on_subscribe_answer(draft& d, const receive_answer& c) {
   if (d.s.phase != phase::subscribing) return;
   deferred_reply to_owner{.request = d.s.creating_request, .by = d.s.owner, .created = true};
   if (c.refused) to_owner.content = *c.refused;
   d.made.deferred_replies.push_back(std::move(to_owner));
   d.add(c.refused ? event{deleted{}} : event{enabled{}});
+  if (!c.refused) request_epoch_confirmation(d);
 }
 
 // -- commands of the owner, after the table has allowed them --------------------------------------
@@ -392,7 +421,11 @@ result<done> carry_out(draft& d, const replay& c) {
   return done{};
 }
 
-result<done> carry_out(draft& d, const enable&) {
+result<done> carry_out(draft& d, const enable& c) {
+  if (d.s.phase == phase::disabled) {
+    begin_epoch_check(d, c.epoch);
+    request_epoch_confirmation(d);
+  }
   if (d.s.phase != phase::active) d.add(enabled{});
   restart_waiting_deliveries(d);
   return done{};
@@ -429,6 +462,7 @@ result<done> handle(draft& d, const create& c) {
                 .settings = c.settings,
                 .request = d.ctx.request,
                 .at = d.ctx.now});
+  begin_epoch_check(d, c.epoch);
   // The endpoint filters the events itself, so that it sees every `seq`.
   d.add_effect(send_to(event_log_of(d.s.owner), event_log::subscribe{}, subscribe_tag));
   return done{};
@@ -463,6 +497,7 @@ result<done> handle(draft& d, const receive_answer& c) {
   if (!exists(d.s)) return done{};
   if (c.tag == subscribe_tag) on_subscribe_answer(d, c);
   else if (c.tag == attempt_tag) on_attempt_answer(d, c);
+  else if (c.tag.starts_with(epoch_tag_prefix)) on_epoch_answer(d, c);
   else on_read_answer(d, c);
   return done{};
 }

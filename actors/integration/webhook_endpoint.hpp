@@ -90,6 +90,14 @@ struct details {
 RESALEHUB_DESCRIBE_GROUP(details, id, settings, created_at, secret_version,
                          previous_secret_expires_at, last_success_at, disabled_reason)
 
+/// An activation that the owner's account has yet to confirm. A new password may have been reported
+/// before the activation arrived, so nothing is delivered meanwhile.
+struct epoch_check {
+  std::uint64_t epoch;   ///< see `user::sign_in_state`
+  std::uint64_t number;  ///< tells apart the answers to several checks
+};
+RESALEHUB_DESCRIBE(epoch_check, epoch, number)
+
 struct state {
   webhook_endpoint::details details;
   webhook_endpoint::phase phase = phase::absent;
@@ -100,15 +108,19 @@ struct state {
   instant throttled_until;                 ///< no attempt starts before this time
   std::uint64_t version = 0;
   std::uint64_t version_for_clients = 0;  ///< does not count the progress of deliveries
+  since_format<10, epoch_check> unconfirmed = {};
 };
 RESALEHUB_DESCRIBE(state, details, phase, owner, creating_request, cursor, open, throttled_until,
-                   version, version_for_clients)
+                   version, version_for_clients, unconfirmed)
 
 // -- commands of the owner: the reply is the view -------------------------------------------------
 
 /// The reply waits for the subscription, so the endpoint misses no event after it.
 struct create {
   webhook_endpoint::settings settings;
+  /// Of the owner's credentials while the caller's session was valid. If they have changed since,
+  /// the endpoint disables itself before its first delivery.
+  since_format<10, std::uint64_t> epoch = {};
 };
 struct update {
   partial<settings> changes;
@@ -129,14 +141,17 @@ struct replay {
   bounded_integer<1, 1'000'000'000'000> to;    //!< The `seq` of the last event, inclusive.
 };
 /// Also retries the waiting deliveries at once.
-struct enable {};
+struct enable {
+  since_format<10, std::uint64_t> epoch = {};  ///< see `create`
+};
 struct disable {};
 struct delete_ {};
 /// Sent by the endpoint's timer.
 struct retry {
   instant due;
 };
-RESALEHUB_DESCRIBE(create, settings)
+RESALEHUB_DESCRIBE(create, settings, epoch)
+RESALEHUB_DESCRIBE(enable, epoch)
 RESALEHUB_DESCRIBE(update, changes)
 RESALEHUB_DESCRIBE(rotate_secret, overlap_s)
 RESALEHUB_DESCRIBE(redeliver, stored)
@@ -179,9 +194,14 @@ struct delivery_changed {
 struct events_missed {
   seq_range range;
 };
-using event =
-    std::variant<created, updated, secret_rotated, pinged, enabled, started_failing, recovered,
-                 disabled, deleted, throttled, cursor_moved, delivery_changed, events_missed>;
+struct epoch_check_began {
+  epoch_check check;
+};
+struct epoch_check_ended {};
+using event = std::variant<created, updated, secret_rotated, pinged, enabled, started_failing,
+                           recovered, disabled, deleted, throttled, cursor_moved, delivery_changed,
+                           events_missed, epoch_check_began, epoch_check_ended>;
+RESALEHUB_DESCRIBE(epoch_check_began, check)
 RESALEHUB_DESCRIBE(created, id, owner, settings, request, at)
 RESALEHUB_DESCRIBE(updated, changes)
 RESALEHUB_DESCRIBE(secret_rotated, previous_expires_at)

@@ -7,6 +7,7 @@
 #include "gateway/auth/webhook_secret.hpp"
 #include "gateway/routing/authentication.hpp"
 #include "gateway/routing/entity_lists.hpp"
+#include "gateway/routing/fresh_proof.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
@@ -40,8 +41,20 @@ handler_result respond_with_secret(request_context& context, request_for<create>
   co_return to_http_response(response, to_document(std::move(shown)));
 }
 
-/// Runs a handler that activates an endpoint. A new password during the request may have missed
-/// the endpoint, so it is disabled if the caller's session has ended by now.
+bool can_store_epoch(const request_context& context) {
+  return has_format<10>(context.services().ports.entities.cluster_format());
+}
+
+/// Returns the epoch of the caller's credentials. The session is checked afterwards, so a caller
+/// whom a new password has signed out cannot get the new epoch.
+task<result<std::uint64_t>> read_caller_epoch(const request_context& context) {
+  CO_TRY(account, co_await fetch_credentials(context, context.user()));
+  CO_TRY_VOID(co_await check_session(context.loop, *context.caller, context.deadline));
+  co_return account.sign_in.epoch;
+}
+
+/// Runs a handler that activates an endpoint without an epoch. A new password during the request
+/// may have missed the endpoint, so it is disabled if the caller's session has ended by now.
 handler_result activate_within_session(request_context& context, result<endpoint_id> id,
                                        handler_result activation) {
   auto response = co_await std::move(activation);
@@ -57,14 +70,24 @@ handler_result activate_within_session(request_context& context, result<endpoint
 }
 
 handler_result enable_endpoint(request_context& context) {
-  return activate_within_session(context, context.path_id<endpoint_id>(),
-                                 context.relay_to_path(enable{}));
+  enable command;
+  if (!can_store_epoch(context))
+    co_return co_await activate_within_session(context, context.path_id<endpoint_id>(),
+                                               context.relay_to_path(command));
+  CO_TRY(epoch, co_await read_caller_epoch(context));
+  command.epoch = epoch;
+  co_return co_await context.relay_to_path(command);
 }
 
 handler_result create_endpoint(request_context& context, const settings& body) {
   const endpoint_id id{context.user().slot, context.ulid_from_idempotency_key("webhook_endpoint")};
-  return activate_within_session(
-      context, id, respond_with_secret(context, context.request_to(id, create{body})));
+  create command{.settings = body};
+  if (!can_store_epoch(context))
+    co_return co_await activate_within_session(
+        context, id, respond_with_secret(context, context.request_to(id, command)));
+  CO_TRY(epoch, co_await read_caller_epoch(context));
+  command.epoch = epoch;
+  co_return co_await respond_with_secret(context, context.request_to(id, command));
 }
 
 handler_result rotate_endpoint_secret(request_context& context, const rotate_secret& command) {
