@@ -21,9 +21,18 @@ bool has_counted(const state& s, const user_id& person) {
   return std::ranges::find(s.people, person.unique, &user_id::unique) != s.people.end();
 }
 
+bool has_place_for(const state& s, const user_id& person, instant now) {
+  auto taken = std::ssize(s.people);
+  if (s.reservations)
+    taken += std::ranges::count_if(*s.reservations, [&](const reservation& one) {
+      return one.person.unique != person.unique && now < one.at + reservation_time;
+    });
+  return s.phase == phase::issued &&
+         (taken < s.details.terms.uses_max.value || has_counted(s, person));
+}
+
 bool is_open_for(const state& s, const user_id& person, instant now) {
-  return s.phase == phase::issued && now < s.details.expires_at &&
-         (std::cmp_less(s.people.size(), s.details.terms.uses_max.value) || has_counted(s, person));
+  return now < s.details.expires_at && has_place_for(s, person, now);
 }
 
 result<decision<event>> handle(const state& s, const issue& c, const context& ctx) {
@@ -40,7 +49,7 @@ result<decision<event>> handle(const state& s, const redeem& c, const context& c
   const bool is_sign_up = ctx.is_from(sent_by::person);
   if (is_sign_up && ctx.caller != c.person) return entity_not_found();
   // The link was valid at the sign-up, whose delivery may arrive after an outage of any length.
-  if (!is_open_for(s, c.person, is_sign_up ? s.details.created_at : ctx.now))
+  if (is_sign_up ? !has_place_for(s, c.person, ctx.now) : !is_open_for(s, c.person, ctx.now))
     return ended_problem();
   if (has_counted(s, c.person)) return decision<event>{};
   decision<event> d{.events = {redeemed{c.person}}};
@@ -48,6 +57,18 @@ result<decision<event>> handle(const state& s, const redeem& c, const context& c
   admission.is_idempotent = true;
   d.effects.emplace_back(std::move(admission));
   return d;
+}
+
+result<decision<event>> handle(const state& s, const reserve_place& c, const context& ctx) {
+  if (!is_open_for(s, c.person, ctx.now)) return ended_problem();
+  if (has_counted(s, c.person)) return decision<event>{};
+  return decision<event>{.events = {place_reserved{{.person = c.person, .at = ctx.now}}}};
+}
+
+result<decision<event>> handle(const state& s, const release_place& c, const context&) {
+  if (!s.reservations || std::ranges::count(*s.reservations, c.person, &reservation::person) == 0)
+    return decision<event>{};
+  return decision<event>{.events = {place_released{c.person}}};
 }
 
 result<decision<event>> handle(const state& s, const revoke&, const context&) {
@@ -60,12 +81,28 @@ void apply_event(state& s, const issued& e) {
   s.details = e.details;
   s.phase = phase::issued;
 }
-void apply_event(state& s, const redeemed& e) { s.people.push_back(e.person); }
+void apply_event(state& s, const place_released& e) {
+  if (!s.reservations) return;
+  std::erase_if(*s.reservations, [&](const reservation& one) { return one.person == e.person; });
+  if (s.reservations->empty()) s.reservations.reset();
+}
+void apply_event(state& s, const place_reserved& e) {
+  if (!s.reservations) s.reservations.emplace();
+  std::erase_if(*s.reservations, [&](const reservation& one) {
+    return one.person == e.reservation.person || one.at + reservation_time <= e.reservation.at;
+  });
+  s.reservations->push_back(e.reservation);
+}
+void apply_event(state& s, const redeemed& e) {
+  s.people.push_back(e.person);
+  apply_event(s, place_released{e.person});
+}
 void apply_event(state& s, const revoked&) { s.phase = phase::revoked; }
 
 }  // namespace
 
 RESALEHUB_SENDERS(sent<issue, revoke>{sent_by::staff},
+                  sent<reserve_place, release_place>{sent_by::gateway},
                   sent<redeem>{sent_by::gateway | sent_by::person})
 RESALEHUB_DECIDE_BY_HANDLE()
 RESALEHUB_APPLY_BY_EVENT()

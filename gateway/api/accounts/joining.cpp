@@ -14,6 +14,25 @@ auto call_for_joining(const request_context& context, const Id& to, const Messag
   return context.call(request_to(to, message, gateway_caller, context.deadline));
 }
 
+bool needs_invitation(const request_context& context, std::string_view email) {
+  const auto rules = membership_rules(context);
+  return rules && rules->join == market::admission::invited &&
+         !closed_market::has_domain(*rules, closed_market::domain_of(email));
+}
+
+/// Turns the refusal of an invitation into that of the sign-up.
+problem sign_up_refusal(const request_context& context, const problem& of_invitation) {
+  if (of_invitation.code != code::gone) return of_invitation;
+  if (const auto rules = membership_rules(context); !rules || rules->mail_domains.empty())
+    return admission::denied_problem("invitation", "You need a valid invitation.");
+  return admission::denied_problem(
+      "membership", "You need a valid invitation, or an address in a mail domain of this market.");
+}
+
+bool can_reserve_places(const request_context& context) {
+  return has_format<10>(context.services().ports.entities.cluster_format());
+}
+
 }  // namespace
 
 result<market::membership_settings> membership_rules(const request_context& context) {
@@ -46,16 +65,28 @@ task<std::optional<problem>> check_member_invitation(const request_context& cont
 
 task<std::optional<problem>> check_may_join(const request_context& context, std::string_view email,
                                             std::string_view token, user_id person) {
-  const auto rules = membership_rules(context);
-  if (!rules || rules->join != market::admission::invited ||
-      closed_market::has_domain(*rules, closed_market::domain_of(email)))
-    co_return std::nullopt;
-  auto refusal = co_await check_member_invitation(context, token, person);
-  if (!refusal || refusal->code != code::gone) co_return refusal;
-  if (rules->mail_domains.empty())
-    co_return admission::denied_problem("invitation", "You need a valid invitation.");
-  co_return admission::denied_problem(
-      "membership", "You need a valid invitation, or an address in a mail domain of this market.");
+  if (!needs_invitation(context, email)) co_return std::nullopt;
+  const auto refusal = co_await check_member_invitation(context, token, person);
+  if (!refusal) co_return std::nullopt;
+  co_return sign_up_refusal(context, *refusal);
+}
+
+task<std::optional<problem>> reserve_invited_place(const request_context& context,
+                                                   std::string_view email,
+                                                   member_invitation_id invitation,
+                                                   user_id person) {
+  if (!needs_invitation(context, email) || !can_reserve_places(context)) co_return std::nullopt;
+  const auto reserved =
+      co_await call_for_joining(context, invitation, member_invitation::reserve_place{person});
+  if (reserved) co_return std::nullopt;
+  co_return sign_up_refusal(context, reserved.problem());
+}
+
+task<void> release_invited_place(const request_context& context, member_invitation_id invitation,
+                                 user_id person) {
+  if (!can_reserve_places(context)) co_return;
+  std::ignore =
+      co_await call_for_joining(context, invitation, member_invitation::release_place{person});
 }
 
 task<result<user::member_profile>> use_member_invitation(const request_context& context,

@@ -28,6 +28,14 @@ task<std::optional<problem>> check_member_invitation(const request_context& cont
 /// Refuses a sign-up with signup_denied. An address gives rights only once it is verified.
 task<std::optional<problem>> check_may_join(const request_context& context, std::string_view email,
                                             std::string_view token, user_id person);
+/// Keeps the invitation's place for an account that is about to be created and needs it. Refuses
+/// like `check_may_join`.
+task<std::optional<problem>> reserve_invited_place(const request_context& context,
+                                                   std::string_view email,
+                                                   member_invitation_id invitation, user_id person);
+/// Gives that place back. If this fails, the reservation expires.
+task<void> release_invited_place(const request_context& context, member_invitation_id invitation,
+                                 user_id person);
 /// Can be repeated. A person who is invited or approved already is not counted.
 task<result<user::member_profile>> use_member_invitation(const request_context& context,
                                                          std::string_view token, user_id person);

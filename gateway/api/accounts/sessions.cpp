@@ -322,6 +322,9 @@ handler_result start_first_session(const request_context& context, const user_id
   command.merge = merge_at_sign_in(context, choices.guest_token);
   if (invitation)
     if (const auto id = read_member_token(context, invitation->value)) command.invitation = *id;
+  if (command.invitation)
+    CO_TRY_VOID(co_await reserve_invited_place(context, command.profile.email.value,
+                                               *command.invitation, account));
   auto request = context.gateway_request_to(account, command);
   // Two people who sign up are both anonymous and may have chosen the same key.
   request.id = derive_request_id("signup", key, command.profile.email.value);
@@ -329,6 +332,11 @@ handler_result start_first_session(const request_context& context, const user_id
   // The account does this reliably, but perhaps only after the response.
   if (response && invitation)
     std::ignore = co_await use_member_invitation(context, invitation->value, account);
+  // After any other failure, this or an earlier attempt may still create the account.
+  const bool is_refused = !response && (response.problem().code == code::already_exists ||
+                                        response.problem().code == code::validation_failed);
+  if (is_refused && command.invitation)
+    co_await release_invited_place(context, *command.invitation, account);
   co_return make_session_response(context, std::move(response), 201,
                                   choose_token_transport(choices.cookie));
 }
