@@ -152,7 +152,7 @@ handler_result read_sign_in_methods(request_context& context) {
   const auto& settings = context.services().options;
   const auto& oidc = settings.drivers().oidc;
   const sign_in_methods_view view{
-      .signup_needs_code = settings.sign_in.admission.requires_code,
+      .signup_needs_code = sign_up_needs_code(context.services()),
       .signup_needs_invitation = settings.sign_in.admission.requires_invitation,
       .provider_name = oidc ? std::optional{oidc->name} : std::nullopt,
       .passkey_origin = webauthn::relying_party_of(settings.messages->site_url).origin};

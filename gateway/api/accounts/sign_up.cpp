@@ -115,8 +115,16 @@ task<std::optional<problem>> check_stranger(const request_context& context, user
 
 handler_result sign_up_with_password(request_context& context, const signup_body& body) {
   CO_TRY(email, email_claim::normalize_email(body.profile.email.value));
-  if (!body.otp_id && context.services().options.sign_in.admission.requires_code)
-    co_return problem{code::not_verified, "Request a code with the purpose sign_up first."};
+  if (!body.otp_id && sign_up_needs_code(context.services())) {
+    // The first owner must get in to repair a mail server that does not work.
+    const auto token = body.invitation.value_or("").value;
+    const auto setup_refusal = co_await check_setup_token(context, token);
+    if (setup_refusal && setup_refusal->retryable()) co_return *setup_refusal;
+    if (setup_refusal)
+      co_return problem{code::not_verified,
+                        "Request a code with the purpose sign_up at POST /v1/auth/otp, and send "
+                        "`otp_id` and `code`."};
+  }
   user::sign_up command{.profile = body.profile, .password_hash = {}};
   command.profile.email = email;
   CO_TRY(account, co_await admit_account(context, context.key, command, body.invitation));
@@ -146,6 +154,10 @@ handler_result create_invitation(request_context& context) {
 }
 
 }  // namespace
+
+bool sign_up_needs_code(const gateway_services& shared) {
+  return shared.options.sign_in.admission.requires_code || !shared.current().mail_url->empty();
+}
 
 std::string make_signup_invitation(const request_context& context, instant expires_at) {
   const auto& shared = context.services();
@@ -192,10 +204,12 @@ std::vector<route> sign_up_routes() {
       {.at = {http_method::post, "/v1/auth/signup"},
        .summary = "Creates an account and signs in.",
        .description =
-           "An e-mail address or an invitation can have one account: for another one the response "
-           "is 409 `already_exists`. `/v1/auth/methods` says whether you need an `invitation`, or "
-           "the `otp_id` and the `code` that verify the address. The first owner sends the token "
-           "of the setup link as `invitation`, and may then have a reserved name.",
+           "`/v1/auth/methods` says whether you need an `invitation`, or the `otp_id` and the "
+           "`code` that verify the address. A market that sends real mail always needs the code, "
+           "and answers alike for all addresses until you send the right one. An e-mail address or "
+           "an invitation can have one account: for another one the response is 409 "
+           "`already_exists`. The first owner sends the token of the setup link as `invitation`, "
+           "needs no code, and may have a reserved name.",
        .caller = access::anonymous,
        .key = idempotency_key_rule::required,
        .rate = rate_class::sign_up,

@@ -48,10 +48,12 @@ interface SignUpProps {
   onDone?: () => void;
   /** An invitation, or the token of the setup link, which exempts the first owner from the safeguards. */
   token?: string | null;
+  /** The holder of the setup link needs no code, because the market's mail may not work yet. */
+  isFirstOwner?: boolean;
 }
 
 /** Leads to the address `next` afterwards. In a dialog it calls `onDone` instead, and has no link to the sign-in. */
-export function SignUpForm({ next, knownEmail, onDone, token }: SignUpProps) {
+export function SignUpForm({ next, knownEmail, onDone, token, isFirstOwner }: SignUpProps) {
   const t = useTexts();
   const navigate = useNavigate();
   const toAccept = useRequiredPages();
@@ -69,7 +71,9 @@ export function SignUpForm({ next, knownEmail, onDone, token }: SignUpProps) {
     else navigate(next, { replace: true });
   }
   async function submit(values: Record<string, string>) {
-    if (!(await queryClient.ensureQueryData(methodsQuery)).signup_needs_code) return signUp(values);
+    if (isFirstOwner) return signUp(values);
+    // The owner may have connected a mail server since the page was loaded.
+    if (!(await queryClient.fetchQuery({ ...methodsQuery, staleTime: 0 })).signup_needs_code) return signUp(values);
     setStep({ values, sent: await requestCode({ purpose: 'sign_up', email: values.email, locale }) });
   }
   return (

@@ -74,7 +74,7 @@ function Setup() {
   if (claim.data !== 'needsAccount') return <Waiting query={claim} />;
   return (
     <StepLayout step="account">
-      <SignUpForm next="/setup" token={token} />
+      <SignUpForm next="/setup" token={token} isFirstOwner />
     </StepLayout>
   );
 }
