@@ -294,9 +294,9 @@ struct market_settings {
   //! The rules of a closed market. Null: the market is open.
   since_format<8, membership_settings> membership = {};
   since_format<8, auction_settings> auctions = {};  //!< The rules for auctions. Null: off.
-  //! Sellers' deadlines and payout times. Absent: the operator's options apply.
+  //! Sellers' deadlines and payout times. Null: the operator's options apply.
   since_format<9, business_terms> terms = {};
-  //! Whether sellers may advertise and pay for clicks. Absent means true.
+  //! Whether sellers may advertise and pay for clicks. Null means true.
   since_format<9, bool> paid_clicks = {};
 };
 RESALEHUB_DESCRIBE(market_settings, name, slogan, colour, accent_colour, logo, dark_logo,

@@ -103,7 +103,7 @@ html settings_elements(const market::active_settings& settings,
                        const market::market_language& language) {
   return make_html(R"(<script type="application/json" id="market">{}</script>)"
                    R"(<script type="application/json" id="market-texts">{}</script>)",
-                   html::json(to_json(market::storefront_of(settings))),
+                   html::json(to_json(market::visitor_storefront_of(settings))),
                    html::json(to_json(market::own_texts{language.code.value, language.texts})));
 }
 

@@ -135,11 +135,13 @@ void add_footer(html& out, const page_visit& visit) {
   for (const auto& page : market.pages) {
     const auto path = "/pages/" + page.id.value;
     const auto leads_there = [&](const market::footer_link& one) { return one.link.value == path; };
-    if (std::ranges::none_of(market.footer_links, leads_there))
+    if (!market::is_private_page(visit.settings, page.id.value) &&
+        std::ranges::none_of(market.footer_links, leads_there))
       out.add(R"(<a href="{}">{}</a>)", visit.link(path), texts.translate(page.title));
   }
-  for (const auto& [title, link] : market.footer_links)
-    out.add("{}", page_parts::owner_link(link.value, "", texts.translate(title)));
+  for (const auto& one : market.footer_links)
+    if (!market::leads_to_private_page(visit.settings, one))
+      out.add("{}", page_parts::owner_link(one.link.value, "", texts.translate(one.title)));
   const auto legal = visit.pages.legal.known.value_or(legal_pages::view{});
   for (const auto& one : legal.data)
     out.add(R"(<a href="{}">{}</a>)", visit.link("/legal/" + std::string{name_of(one.page)}),

@@ -1,9 +1,10 @@
-// Routes with which everybody reads the settings. They answer from the node's copy.
+// Routes with which people read the settings. They answer from the node's copy.
 
 #include "actors/market/settings_copy.hpp"
 #include "gateway/api/market/formatted_pages.hpp"
 #include "gateway/api/market/market_examples.hpp"
 #include "gateway/api/market/storefront.hpp"
+#include "gateway/routing/market_gate.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
@@ -34,8 +35,13 @@ handler_result read_market(request_context& context) {
 
 handler_result read_storefront(request_context& context) {
   CO_TRY(settings, loaded_settings(context));
-  auto shown = market::storefront_of(*settings);
-  co_return json_response(200, std::move(shown));
+  if (!settings->hides_listings()) co_return json_response(200, market::storefront_of(*settings));
+  const auto refusal = co_await check_market_gate(context, circle::viewers);
+  if (refusal && refusal->status() >= 500) co_return *refusal;
+  auto out = json_response(
+      200, refusal ? market::visitor_storefront_of(*settings) : market::storefront_of(*settings));
+  out.fields.emplace_back("Cache-Control", "no-store");
+  co_return out;
 }
 
 handler_result read_own_texts(request_context& context) {
@@ -48,9 +54,15 @@ handler_result read_own_texts(request_context& context) {
 
 handler_result read_own_page(request_context& context) {
   CO_TRY(settings, loaded_settings(context));
-  for (const auto& page : settings->document().pages)
-    if (page.id.value == context.path_parameters.at(0))
-      co_return revision_response(context, *settings, format_page(page));
+  const auto& id = context.path_parameters.at(0);
+  const bool is_private = market::is_private_page(*settings, id);
+  if (is_private) CO_TRY_VOID(co_await check_market_gate(context, circle::viewers));
+  for (const auto& page : settings->document().pages) {
+    if (page.id.value != id) continue;
+    auto out = revision_response(context, *settings, format_page(page));
+    if (is_private) forbid_shared_caching(out);
+    co_return out;
+  }
   co_return problem{code::not_found, "The market has no such page."};
 }
 
@@ -68,6 +80,7 @@ api_resource public_settings_routes() {
           .open_to = circle::everybody,
           .routes = {
               {.at = {get, "/v1/market"},
+               .open_to = circle::viewers,
                .summary = "Returns the settings of the market.",
                .description = "The ETag is their revision. It is 0 until they are first saved.",
                .caller = access::anonymous,
@@ -77,7 +90,9 @@ api_resource public_settings_routes() {
               {.at = {get, "/v1/market/storefront"},
                .urgency = urgency::exempt,
                .summary = "Returns the settings without long texts, and with all colours.",
-               .description = "Every page of the shop contains this.",
+               .description = "Every page of the shop contains this. For people who may not look "
+                              "at a closed market, it lacks the front page and the pages that "
+                              "are not public.",
                .caller = access::anonymous,
                .handler = read_storefront,
                .responses = {json_response_spec<market::storefront>()}},
@@ -90,9 +105,13 @@ api_resource public_settings_routes() {
                .supports_if_none_match = true},
               {.at = {get, "/v1/market/pages/{name}"},
                .summary = "Returns one of the market's own pages.",
+               .description = "While only members may look at the market, other people can read "
+                              "only the pages with `is_public`.",
                .caller = access::anonymous,
                .handler = read_own_page,
                .responses = {json_response_spec<formatted_own_page>()},
+               .problems = {code::unauthenticated, code::token_expired, code::session_revoked,
+                            code::members_only},
                .supports_if_none_match = true},
           }};
 }

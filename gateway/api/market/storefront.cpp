@@ -1,5 +1,7 @@
 #include "gateway/api/market/storefront.hpp"
 
+#include <algorithm>
+
 namespace resalehub::market {
 
 static void make_classified(std::vector<category>& siblings) {
@@ -47,6 +49,32 @@ storefront storefront_of(const active_settings& settings) {
                              .name = language.name.value,
                              .has_texts = !language.texts.empty()});
   if (!settings.has_payments()) make_classified(out.categories);
+  return out;
+}
+
+bool is_private_page(const active_settings& settings, std::string_view id) {
+  return settings.hides_listings() &&
+         std::ranges::none_of(settings.document().pages, [&](const own_page& page) {
+           return page.id.value == id && page.is_public.value_or(false);
+         });
+}
+
+bool leads_to_private_page(const active_settings& settings, const footer_link& link) {
+  constexpr std::string_view folder = "/pages/";
+  std::string_view path = link.link.value;
+  path = path.substr(0, path.find_first_of("?#"));
+  return path.starts_with(folder) && is_private_page(settings, path.substr(folder.size()));
+}
+
+storefront visitor_storefront_of(const active_settings& settings) {
+  auto out = storefront_of(settings);
+  if (!settings.hides_listings()) return out;
+  out.front_page.clear();
+  out.formatted_sections.clear();
+  std::erase_if(out.pages,
+                [&](const page_title& page) { return is_private_page(settings, page.id.value); });
+  std::erase_if(out.footer_links,
+                [&](const footer_link& link) { return leads_to_private_page(settings, link); });
   return out;
 }
 

@@ -11,14 +11,17 @@ const MembershipPage = lazyPart(() => import('./page'));
 
 export function GatedOutlet() {
   const me = useMe();
-  const { membership } = useStorefront();
+  const { membership, pages } = useStorefront();
   const { data, error } = useMembership();
   const { pathname } = useLocation();
   const showsListings = /^\/($|(categories|listings|people|wishlist|cart)\b)/.test(pathname);
+  // A visitor's storefront has only the public pages.
+  const isPrivatePage = pathname.startsWith('/pages/') && pages.every(({ id }) => pathname !== `/pages/${id}`);
   const startsSelling =
     /^\/sell\/(new|import)/.test(pathname) || (pathname === '/sell' && !me?.capabilities.includes('seller'));
   const isRefused =
-    (showsListings && membership?.look !== 'everybody' && !data?.may_look) || (startsSelling && me && !data?.may_list);
+    ((showsListings || isPrivatePage) && membership?.look !== 'everybody' && !data?.may_look) ||
+    (startsSelling && me && !data?.may_list);
   if (!membership || !isRefused) return <Outlet />;
   const empty = <main id="main" className="page" />;
   return <Suspense fallback={empty}>{me === null || data || error ? <MembershipPage /> : empty}</Suspense>;

@@ -7,6 +7,7 @@ import { useDraft } from '../market/owner/draft';
 import { ChoiceSetting, TextSetting } from '../market/owner/fields';
 import { OwnerPage, Panel } from '../market/owner/owner_page';
 import type { Settings } from '../market/owner/settings';
+import { translate } from '../market/storefront';
 import { useOwnerTexts } from '../texts/owner_texts';
 import { formatMoment } from '../ui/access';
 import { Checkbox } from '../ui/forms/checkbox';
@@ -35,6 +36,25 @@ export default function OwnerMembershipPage() {
       </Panel>
       {draft.membership?.on && <Parts rules={draft.membership} />}
     </OwnerPage>
+  );
+}
+
+function PublicPages() {
+  const { closedMarket: t, owner } = useOwnerTexts();
+  const { draft, change } = useDraft();
+  if (draft.pages.length === 0) return null;
+  return (
+    <Panel title={t.publicPages} hint={t.publicPagesHint}>
+      {draft.pages.map((page, index) => (
+        <Checkbox
+          key={page.id}
+          checked={!!page.is_public}
+          onChange={({ target }) => change((next) => (next.pages[index]!.is_public = target.checked || null))}
+        >
+          {translate(page.title) || owner.pages.untitled}
+        </Checkbox>
+      ))}
+    </Panel>
   );
 }
 
@@ -71,6 +91,7 @@ function Parts({ rules }: { rules: Rules }) {
           onChange={typeDomains}
         />
       </Panel>
+      {rules.look !== 'everybody' && <PublicPages />}
       <Panel
         title={owner.parts.members_before}
         hint={rules.members_before ? t.keptHint({ time: formatMoment(rules.members_before) }) : t.notKeptHint}

@@ -9,7 +9,8 @@ export const idsOf = (pages: OwnPage[]) => pages.map(({ id }) => id);
 
 /** A new page gets a link in the footer, since nobody could find it otherwise. */
 export function addPage(document: Settings) {
-  const page = { id: identifierFrom('page', idsOf(document.pages)), title: {}, text: {}, markdown: null };
+  const id = identifierFrom('page', idsOf(document.pages));
+  const page = { id, title: {}, text: {}, markdown: null, is_public: null };
   document.pages.push(page);
   if (document.footer_links.length < limits.footerLinks)
     document.footer_links.push({ title: {}, link: addressOf(page) });
