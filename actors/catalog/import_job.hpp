@@ -28,7 +28,7 @@ struct line_error {
   std::uint32_t line;
   std::string code;    //!< The `code` of the problem, such as `validation_failed`.
   std::string detail;  //!< The cause in English, in at most 300 bytes.
-  //! The listing of a bulk change. Absent in an import.
+  //! The listing of a bulk change. Null in an import.
   since_format<9, resalehub::listing_id> listing_id = {};
 };
 RESALEHUB_DESCRIBE(line_error, line, code, detail, listing_id)
@@ -75,8 +75,8 @@ struct details {
   //! The names of up to 200 columns of the file that the import does not use.
   personal<std::vector<std::string>> ignored_columns;
   instant created_at;                        //!< When the job was started.
-  since_format<9, bulk_action> action = {};  //!< The action of a bulk change. Absent in an import.
-  //! Counts the listings that already had the wanted state; they are not in `progress`. Absent in
+  since_format<9, bulk_action> action = {};  //!< The action of a bulk change. Null in an import.
+  //! Counts the listings that already had the wanted state; they are not in `progress`. Null in
   //! an import without any.
   since_format<9, std::uint64_t> unchanged = {};
 };

@@ -81,13 +81,14 @@ void write_money(std::string& out, const money& value) {
 
 /// Writes an object with the members whose bit is set in `present`: bit n stands for `members[n]`.
 void write_members(std::string& out, const void* object, std::span<const member_layout> members,
-                   std::uint64_t present) {
+                   std::uint64_t present, omission_rule omits) {
   char before = '{';
   for (std::size_t n = 0; n < members.size(); ++n) {
     if ((present >> n & 1) == 0) continue;
-    if (const auto& type = *members[n].type;
-        is_omitted_while_empty(type) &&
-        type.of.optional.get(members[n].place.in(object)) == nullptr)
+    const auto& type = *members[n].type;
+    const void* value = members[n].place.in(object);
+    if (omits != nullptr && type.kind == value_kind::optional && omits(type) &&
+        type.of.optional.get(value) == nullptr)
       continue;
     const auto name = members[n].place.name;
     out.append(name.size() + 4, '"');  // one append is much faster than four
@@ -95,19 +96,20 @@ void write_members(std::string& out, const void* object, std::span<const member_
     *start = std::exchange(before, ',');
     name.copy(&start[2], name.size());
     out.back() = ':';
-    write_value(out, members[n].place.in(object), *members[n].type);
+    write_value(out, value, type, omits);
   }
   if (before == '{') out += '{';
   out += '}';
 }
 
-void write_elements(std::string& out, const void* value, const container_layout& type) {
+void write_elements(std::string& out, const void* value, const container_layout& type,
+                    omission_rule omits) {
   const bool is_object = type.key != nullptr;
   char before = is_object ? '{' : '[';
   const auto write_one = [&](const void* key, const void* element) {
     out += std::exchange(before, ',');
     if (is_object) write_value(out, key, *type.key), out += ':';
-    write_value(out, element, *type.element);
+    write_value(out, element, *type.element, omits);
     return true;
   };
   if (const element_reader read{write_one}; type.visit(value, &read) == 0) out += before;
@@ -116,7 +118,8 @@ void write_elements(std::string& out, const void* value, const container_layout&
 
 }  // namespace
 
-void write_value(std::string& out, const void* value, const value_layout& type) {
+void write_value(std::string& out, const void* value, const value_layout& type,
+                 omission_rule omits) {
   const auto& of = type.of;
   switch (type.kind) {
     case value_kind::boolean:
@@ -148,13 +151,14 @@ void write_value(std::string& out, const void* value, const value_layout& type) 
     case value_kind::raw_json: return void(out += value_as<raw_json>(value).text);
     case value_kind::optional:
       if (const auto* held = of.optional.get(value))
-        return write_value(out, held, *of.optional.element);
+        return write_value(out, held, *of.optional.element, omits);
       return void(out += std::string_view{"null"});
     case value_kind::sequence:
-    case value_kind::map: return write_elements(out, value, of.container);
-    case value_kind::record: return write_members(out, value, of.record.members, ~std::uint64_t{0});
+    case value_kind::map: return write_elements(out, value, of.container, omits);
+    case value_kind::record:
+      return write_members(out, value, of.record.members, ~std::uint64_t{0}, omits);
     case value_kind::partial:
-      return write_members(out, value, of.record.members, of.record.present_in(value));
+      return write_members(out, value, of.record.members, of.record.present_in(value), omits);
     case value_kind::own_writer: return of.write_json(out, value);
     case value_kind::bytes:
     case value_kind::pair:

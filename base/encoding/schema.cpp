@@ -122,8 +122,7 @@ json_schema schema_registry::add_component(const record_layout& type, bool is_pa
       const auto schema = of(*one.type, use);
       const bool is_optional = type.has_defaults || one.type->kind == value_kind::optional;
       properties.push_back(named(one.place.name, is_partial ? optional_schema(schema) : schema));
-      properties.back().is_required = !is_partial && !is_omitted_while_empty(*one.type) &&
-                                      (use == schema_use::response || !is_optional);
+      properties.back().is_required = !is_partial && (use == schema_use::response || !is_optional);
       properties.back().description = find_meaning_(qualified_name, one.place.name);
     }
     components_[name] = object_schema(std::move(properties), use);

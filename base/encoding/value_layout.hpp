@@ -151,13 +151,6 @@ struct value_layout {
   } of = {};
 };
 
-/// Strict clients refuse unknown members, so JSON leaves out the empty fields of data format 9 and
-/// later. Those of format 8 were released as null.
-constexpr bool is_omitted_while_empty(const value_layout& type) {
-  constexpr std::uint8_t first_omitting = 9;
-  return type.since_format >= first_omitting && type.kind == value_kind::optional;
-}
-
 template <class T>
 const T& value_as(const void* value) {
   return *static_cast<const T*>(value);

@@ -70,7 +70,8 @@ using document_of_row = result<document_ptr> (*)(listed_row& row);
 /// For rows that clients see as they are stored (base/encoding/format_codec.hpp).
 template <class Row>
 result<document_ptr> stored_row(listed_row& row) {
-  return to_document(json_of_any_format<Row>(row.value));
+  TRY(item, decode_any_format<Row>(row.value));  // stored JSON may lack newer members
+  return to_document(raw_json{to_json(item)});
 }
 
 /// Responds with one page of the index rows themselves, for lists whose items are not entities. If

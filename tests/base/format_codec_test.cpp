@@ -59,6 +59,15 @@ TEST_CASE("a packed command needs the newest data format that one of its parts d
   CHECK(needed_by(later) == 9);
 }
 
+TEST_CASE("JSON has an empty field as null, unless it is written for a hash") {
+  const offer empty{.asked = {.days = 1}, .others = {{.days = 2}, {.days = 3, .fee = 4}}};
+  CHECK(to_json(empty.asked) == R"({"days":1,"fee":null})");
+  std::string hashed;
+  json_text::write_value(hashed, &empty, *layout_of<offer>,
+                         [](const value_layout&) { return true; });
+  CHECK(hashed == R"({"asked":{"days":1},"others":[{"days":2},{"days":3,"fee":4}]})");
+}
+
 TEST_CASE("a value is read from the encoding of each data format") {
   const sample written{"  long text", {}, {467}, milliseconds{5}, code::not_found};
   for (const auto& bytes : {to_json(written), packed(written)}) {

@@ -54,6 +54,7 @@ json_schema data_schema_of(const live_type<Data>&, schema_registry& schemas) {
     auto data = inline_schema_of<Data>(schema_use::response);
     replace_schema(data.property("snapshot"),
                    {.any_of = live_connection::snapshot_schemas(schemas)});
+    data.property("snapshot").any_of.push_back(schema_parts::typed("null"));
     return data;
   } else {
     return schemas.of<Data>(schema_use::response);
@@ -72,8 +73,6 @@ json_schema& add_server_message(std::vector<live_message_schema>& all, std::stri
     return same->payload;
   }
   auto payload = with_type(inline_schema_of<server_envelope>(schema_use::response), name);
-  for (auto& member : *payload.properties)
-    if (!member.is_required) forbid_null(member);
   replace_schema(payload.property("data"), std::move(data));
   all.push_back({.name = name, .summary = std::string{summary}, .payload = std::move(payload)});
   return all.back().payload;
@@ -108,7 +107,8 @@ std::vector<live_message_schema> describe_server_messages(schema_registry& schem
   boost::mp11::tuple_for_each(connection_types::all, add);
   boost::mp11::tuple_for_each(push_types::all, [&](const auto& type) {
     auto& payload = add(type);
-    payload.property("ch").is_required = payload.property("ts").is_required = true;
+    for (const auto* name : {"ch", "ts"})
+      if (auto& member = payload.property(name); !member.any_of.empty()) forbid_null(member);
   });
   return all;
 }

@@ -113,19 +113,15 @@ result<T> parse_payload(const live_envelope& message) {
 
 // -- from the server ------------------------------------------------------------------------------
 
-/// JSON leaves such a member out while it is empty; see `is_omitted_while_empty`.
-template <class T>
-using absent_if_empty = since_format<9, T>;
-
 struct server_envelope {
   std::int64_t v = 1;  //!< The version of the protocol: 1.
   std::string_view type;
-  absent_if_empty<std::string_view> ref;  //!< The `id` of your message that this one answers.
-  absent_if_empty<std::string_view> ch;   //!< The name of the channel.
+  std::optional<std::string_view> ref;  //!< The `id` of your message that this one answers.
+  std::optional<std::string_view> ch;   //!< The name of the channel.
   //! The position in the channel. Chat messages and events count from 1 without gaps. The changes
   //! of a listing, an order or a cart may skip numbers. Other messages have none.
-  absent_if_empty<std::uint64_t> seq;
-  absent_if_empty<instant> ts;  //!< When the node sent the message.
+  std::optional<std::uint64_t> seq;
+  std::optional<instant> ts;  //!< When the node sent the message.
   raw_json data;
 };
 RESALEHUB_DESCRIBE(server_envelope, v, type, ref, ch, seq, ts, data)
@@ -144,12 +140,12 @@ struct subscribed_data {
   //! The channel's latest `seq`, or the version of the snapshot. It is 0 on `user`.
   std::uint64_t head_seq;
   //! The present state, on the channel of a listing, an order or a cart.
-  absent_if_empty<raw_json> snapshot = {};
+  std::optional<raw_json> snapshot = {};
 };
 struct gap_data {
-  absent_if_empty<std::uint64_t> from = {};     //!< The first `seq` that is left out.
-  absent_if_empty<std::uint64_t> to = {};       //!< The last `seq` that is left out.
-  absent_if_empty<std::string> fetch_url = {};  //!< The HTTP list that starts at `from`.
+  std::optional<std::uint64_t> from = {};     //!< The first `seq` that is left out.
+  std::optional<std::uint64_t> to = {};       //!< The last `seq` that is left out.
+  std::optional<std::string> fetch_url = {};  //!< The HTTP list that starts at `from`.
 };
 BOOST_DEFINE_ENUM_CLASS(chat_send_status, sent, held)
 struct chat_send_ack {
@@ -226,7 +222,7 @@ inline constexpr std::tuple all{welcome,  subscribed, unsubscribed,     resumed,
 
 }  // namespace connection_types
 
-/// The members of a server's message besides its type and data. Empty ones are left out.
+/// The members of a server's message besides its type and data. Empty ones become null.
 struct message_head {
   std::string_view ref{};
   std::string_view channel{};

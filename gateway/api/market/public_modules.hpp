@@ -14,7 +14,7 @@ struct public_modules {
   std::optional<membership_settings> membership;
   //! The rules for auctions. Null if the market has none.
   std::optional<auction_settings> auctions;
-  //! False if sellers cannot run campaigns. Absent means true.
+  //! False if sellers cannot run campaigns. Null means true.
   since_format<9, bool> paid_clicks;
 };
 RESALEHUB_DESCRIBE_GROUP(public_modules, extras, membership, auctions, paid_clicks)

@@ -120,7 +120,8 @@ def test_a_channel_that_cannot_be_replayed_answers_a_resume_with_a_gap(buyer, se
         answers = [one["type"] for one in live.pending if one.get("ch") == channel
                    and one["type"] in ("subscribed", "gap", "resumed", "error")]
         assert answers == ["subscribed", *(["gap"] if channel in others else []), *end], channel
-    assert [one["data"] for one in live.pending if one["type"] == "gap"] == [{}] * len(others)
+    gaps = [one["data"] for one in live.pending if one["type"] == "gap"]
+    assert gaps == [{"from": None, "to": None, "fetch_url": None}] * len(others)
 
 
 def test_a_first_subscription_has_no_gap(buyer, seller):

@@ -93,7 +93,7 @@ def test_every_declared_message_occurs_and_conforms(start_node, checker):
 
     use_every_chat_message(buying, seller, buyer.open_room(listing))
     for channel in f"listing:{listing['id']}", f"cart:{cart['id']}":
-        assert "snapshot" in buying.request("subscribe", {}, channel)["data"]
+        assert buying.request("subscribe", {}, channel)["data"]["snapshot"]
     seller.edit(listing, price=euros(5000))
     buyer.add_to_cart(cart, listing)
     archived = buyer.open_room(seller.sell())  # otherwise unread counts can wait for 30 seconds
@@ -105,7 +105,7 @@ def test_every_declared_message_occurs_and_conforms(start_node, checker):
     payouts.earn(seller, buyer)
     payouts.pay_out(seller)
     parcel = Parcel(seller, buyer)
-    assert "snapshot" in buying.request("subscribe", {}, f"order:{parcel.order_id}")["data"]
+    assert buying.request("subscribe", {}, f"order:{parcel.order_id}")["data"]["snapshot"]
     parcel.request_label().scan("delivered")
     parcel.wait_for_order("delivered")
     buyer.open_dispute({"id": parcel.order_id})
@@ -143,7 +143,7 @@ def test_the_check_refuses_what_the_document_does_not_declare(seller, checker):
         live.request("subscribe", {"after_seq": 0}, "events")
         event = live.receive()
     mistakes = [(subscribed, "", "extra", 1), (subscribed, "", "type", "listing.eaten"),
-                (subscribed, "", "ch", None), (subscribed, "data", "head_seq", "1"),
+                (subscribed, "", "ch", 7), (subscribed, "data", "head_seq", "1"),
                 (subscribed, "data snapshot", "extra", 1),
                 (subscribed, "data snapshot", "status", "eaten"),
                 (event, "data", "type", "listing.eaten"), (event, "data data", "extra", 1)]

@@ -266,8 +266,8 @@ def test_health_and_readiness_are_served_on_both_listeners(start_node):
     node = start_node()
     market = Market(node.http, node.admin)
     for api in (market.visitor(), market.operator()):
-        assert api.get("/healthz").expect(200) == {"status": "ok"}
-        assert api.get("/readyz").expect(200) == {"status": "ready"}
+        assert api.get("/healthz").expect(200) == {"status": "ok", "detail": None}
+        assert api.get("/readyz").expect(200) == {"status": "ready", "detail": None}
 
 
 def test_a_node_can_run_several_event_loops_and_workers():

@@ -9,8 +9,8 @@ import { actingSecret, hasSession, onSessionChange } from './session';
 
 export interface LiveMessage {
   type: string;
-  ch?: string;
-  seq?: number;
+  ch: string | null;
+  seq: number | null;
   data: Record<string, unknown>;
 }
 interface Subscriber {

@@ -19,7 +19,7 @@ interface ClusterNode {
   links: string;
   leaders: number;
   replicas: number;
-  in_maintenance?: true;
+  in_maintenance: true | null;
 }
 interface JoinToken {
   token: string;
