@@ -102,6 +102,7 @@ add_library(resalehub_routing STATIC
   routing/early_reads.cpp
   routing/entity_client.cpp
   routing/entity_lists.cpp
+  routing/format9_keys.cpp
   routing/fresh_proof.cpp
   routing/idempotency.cpp
   routing/live_channels.cpp
@@ -287,7 +288,6 @@ add_library(resalehub_gateway STATIC
   api/operations/monitoring.cpp
   api/operations/node_health.cpp
   api/operations/node_monitor.cpp
-  api/operations/old_metric_names.cpp
   api/operations/restore.cpp
   api/operations/shop_errors.cpp
   api/operations/module.cpp

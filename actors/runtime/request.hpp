@@ -73,6 +73,12 @@ enum class request_mode : std::uint8_t {
   fault,
 };
 
+/// A further id and fingerprint by which a keyed request and its retries are recognised.
+struct request_identity {
+  request_id id = {};  ///< the response is also stored under it; empty: only the request's own id
+  std::uint64_t fingerprint = 0;
+};
+
 /// A request to one entity. Exactly one response arrives at `sink`: the entity's reply, its
 /// refusal, or a problem of the runtime such as deadline_exceeded, overloaded or shard_unavailable.
 struct request_envelope {
@@ -84,6 +90,7 @@ struct request_envelope {
   /// Hash of the body that the client sent; a retry with another hash is refused; 0 turns the check
   /// off.
   std::uint64_t fingerprint = 0;
+  since_format<10, request_identity> second_identity = {};
   /// Set for deliveries. With `keyed`, the response is stored even if it is a refusal: the sender
   /// acts on the first outcome that it receives, so a late duplicate must not get another outcome.
   bool record_refusal = false;

@@ -21,9 +21,10 @@ RESALEHUB_DESCRIBE(membership_ended, partition, member)
 RESALEHUB_DESCRIBE(replica_checksum, partition, member, index, sum)
 RESALEHUB_DESCRIBE(idle_group, partition, term)
 RESALEHUB_DESCRIBE(idle_announcement, groups)
+RESALEHUB_DESCRIBE(request_identity, id, fingerprint)
 RESALEHUB_DESCRIBE(remote_request, ticket, to, caller, mode, request, fingerprint, body,
                    remaining_ms, expected_version, trace, record_refusal, staff_request, partition,
-                   needs_proof, expected_leadership, day)
+                   needs_proof, expected_leadership, day, second_identity)
 RESALEHUB_DESCRIBE(remote_requests, requests)
 RESALEHUB_DESCRIBE(leader_hint, partition, node, term)
 RESALEHUB_DESCRIBE(remote_response, ticket, success, refused, redirect, replayed, commit,
@@ -47,8 +48,7 @@ RESALEHUB_DESCRIBE(snapshot_acknowledgement, partition, session, number, from, t
                    has_gap)
 RESALEHUB_DESCRIBE(group_report, partition, members, leader, index, active, caught_up, load, bytes)
 RESALEHUB_DESCRIBE(format_report, program, directory, delay_passed)
-RESALEHUB_DESCRIBE(node_report, leads, holds, stopping, format, workers, cause, disk_low, indexing,
-                   clock_wrong)
+RESALEHUB_DESCRIBE(node_report, leads, holds, stopping, format, workers, cause)
 RESALEHUB_DESCRIBE(node_fault, duration_ms, peer, sync_delay_ms, is_for_all)
 RESALEHUB_DESCRIBE(cluster_replaced, evidence)
 RESALEHUB_DESCRIBE(replica_command, partition, index, kind, voters, learners, added, to)

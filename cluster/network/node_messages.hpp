@@ -106,6 +106,7 @@ struct remote_request {
   bool needs_proof = true;
   std::uint64_t expected_leadership = 0;
   since_format<9, std::uint32_t> day = {};  ///< `delivery_day`
+  since_format<10, request_identity> second_identity = {};
 };
 struct remote_requests {
   std::vector<remote_request> requests;
@@ -224,7 +225,7 @@ struct snapshot_part {
   member_number to = 0;
   snapshot_chunk chunk;
   /// If not 0, this part is a probe: it asks whether so many chunks have arrived before it. A probe
-  /// has no rows, and its `number` is 0, so a receiver of version 0.4.0 does not write it.
+  /// has no rows, and its `number` is 0.
   std::uint64_t probed_chunks = 0;
 };
 struct snapshot_acknowledgement {
@@ -265,11 +266,7 @@ struct node_report {
   bool stopping = false;  ///< the node is stopping: others should take over its leaderships
   format_report format = {};
   std::uint32_t workers = 1;  ///< the threads that run its actors
-  std::optional<ailment> cause = {};
-  /// Version 0.4.0 has these in place of `cause`. Its controller treats all three alike.
-  bool disk_low = false;
-  bool indexing = false;
-  bool clock_wrong = false;
+  ailment cause = ailment::none;
 };
 
 /// Slows down the disk of the receiver, or cuts one of its links (injected_faults.hpp).

@@ -37,6 +37,7 @@ void peer_intake::pass_on(node_number from, remote_request remote) {
   request.mode = remote.mode;
   request.id = remote.request;
   request.fingerprint = remote.fingerprint;
+  request.second_identity = remote.second_identity;
   request.record_refusal = remote.record_refusal;
   request.body = std::move(remote.body);
   request.deadline = node_.ports.clock->steady_now() + milliseconds{remote.remaining_ms};

@@ -53,7 +53,8 @@ remote_request make_remote_request(const request_envelope& request, std::uint64_
           .partition = request.partition,
           .needs_proof = request.needs_proof,
           .expected_leadership = request.expected_leadership,
-          .day = request.delivery_day};
+          .day = request.delivery_day,
+          .second_identity = request.second_identity};
 }
 
 }  // namespace

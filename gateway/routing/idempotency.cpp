@@ -1,51 +1,15 @@
 #include "gateway/routing/idempotency.hpp"
 
 #include <algorithm>
-#include <utility>
+
+#include "base/encoding/json_write.hpp"
+#include "gateway/routing/format9_keys.hpp"
+#include "gateway/routing/request_context.hpp"
 
 namespace resalehub {
 namespace {
 
 constexpr std::size_t key_size_max = 255;
-
-/// Optional fields that a route with an idempotency key has got after its first release. They stay
-/// here, because later versions have stored fingerprints without them, too. An empty route
-/// stands for all routes.
-constexpr std::pair<std::string_view, std::string_view> newer_fields[] = {
-    {"/v1/admin/approvals", "note"},
-    {"/v1/admin/approvals", "final"},
-    {"/v1/admin/approvals", "refund_id"},
-    {"/v1/admin/approvals", "difference"},
-    {"/v1/admin/solo-approvals", "refund_id"},
-    {"/v1/admin/solo-approvals", "difference"},
-    {"/v1/admin/payments/{id}/evidence", "argument"},
-    {"/v1/admin/cases/{id}/decide", "ground"},
-    {"/v1/admin/cases/{id}/decide", "reference"},
-    {"/v1/admin/legal", "others"},
-    {"/v1/admin/legal", "markdown"},
-    {"/v1/admin/legal", "starts_at"},
-    {"/v1/admin/rules", "newcomers_only"},
-    {"/v1/auth/signup", "time_zone"},
-    {"/v1/checkouts", "address"},
-    {"/v1/checkouts", "buyer_price"},
-    {"/v1/checkouts", "complete"},
-    {"/v1/checkouts", "shipments"},
-    {"/v1/listings", "country"},
-    {"/v1/listings", "fields"},
-    {"/v1/listings", "delivery"},
-    {"/v1/orders/{id}/disputes", "photos"},
-    {"/admin/orders/{id}/disputes", "photos"},
-    {"/v1/orders/{id}/disputes", "lines"},
-    {"/admin/orders/{id}/disputes", "lines"},
-    {"/v1/refunds", "shipping"},
-    {"/v1/checkouts", "pickup_point"},
-    {"/v1/checkouts", "seller_kind"},
-    {"/v1/checkouts", "check_parcels"},
-    {"/v1/checkouts", "other_offer_ids"},
-    {"", "post_number"},
-    {"/v1/listings", "product_safety"},
-    {"/v1/listings", "sku"},
-};
 
 /// Routes whose pattern starts like this ignore a key that they do not require.
 constexpr std::string_view keyless_routes[] = {
@@ -121,14 +85,37 @@ bool takes_optional_key(const route& row) {
       keyless_routes, [&](std::string_view start) { return row.at.pattern.starts_with(start); });
 }
 
-std::string without_unset_newer_fields(std::string_view pattern, std::string canonical_body) {
-  for (const auto& [route, field] : newer_fields) {
-    if (!route.empty() && route != pattern) continue;
-    const auto unset = ",\"" + std::string(field) + "\":null";  // a text would escape the quotes
-    for (std::size_t at = 0; (at = canonical_body.find(unset, at)) != std::string::npos;)
-      canonical_body.erase(at, unset.size());
+std::optional<problem> read_idempotency_key(request_context& context) {
+  const auto& row = context.row;
+  const bool is_required = row.key == idempotency_key_rule::required;
+  if (!is_required && context.request.header_count("idempotency-key") == 0) return std::nullopt;
+  TRY(key, idempotency_key_of(context.request));
+  const auto id = idempotent_request_id_of({.caller = context.caller_id(),
+                                            .method = name_of(row.at.method),
+                                            .pattern = row.at.pattern,
+                                            .path = context.request.path},
+                                           key);
+  if (is_required) {
+    context.key = std::move(key);
+    context.idempotent_request = id;
+  } else if (takes_optional_key(row) && (context.caller || row.served_on == listener::admin)) {
+    context.optional_key_id = id;  // not for visitors: two of them could choose the same key
   }
-  return canonical_body;
+  return std::nullopt;
+}
+
+void add_fingerprint(request_context& context) {
+  if (context.idempotent_request.is_none() && context.optional_key_id.is_none()) return;
+  const auto& secret = context.services().keys.fingerprint;
+  auto content = context.query_parameters.canonical_filters() + '\n';
+  if (context.expected_version) content += std::to_string(*context.expected_version);
+  content += '\n';
+  if (const auto* type = context.row.handler.body)
+    json_text::write_value(content, context.parsed_body.get(), *type->layout,
+                           [](const value_layout&) { return true; });
+  else content += mac_of(secret, context.request.body);
+  context.fingerprint = body_fingerprint_of(secret, content);
+  context.in_format9 = identify_in_format9(context);
 }
 
 std::uint64_t body_fingerprint_of(const secret_key& key, std::string_view canonical_body) {

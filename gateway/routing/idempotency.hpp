@@ -1,9 +1,10 @@
 #pragma once
 /// Idempotency keys: reads the key of a request and derives the request id under which the entity
-/// stores its response. Also computes a fingerprint of the body, by which the entity notices that a
-/// key is reused with another body. Pure functions, any thread.
+/// stores its response. Also computes a fingerprint of the request, by which the entity notices
+/// that a key is reused for another one. The dispatcher calls it on the request's loop.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -32,9 +33,14 @@ request_id idempotent_request_id_of(const idempotency_scope& scope, std::string_
 /// Returns true if the route honours an Idempotency-Key without requiring one.
 bool takes_optional_key(const route& row);
 
-/// Removes from the canonical body of a route those unset fields that the previous version lacks,
-/// so that a retry after an upgrade has the fingerprint of its first attempt.
-std::string without_unset_newer_fields(std::string_view pattern, std::string canonical_body);
+/// Sets the members of the context that follow from the key. Every route refuses a malformed key,
+/// also one that would ignore it.
+std::optional<problem> read_idempotency_key(request_context& context);
+
+/// Sets the fingerprint of a request with a key, once its body is parsed. It covers the values of
+/// the body without the empty members. So the order of members, white space and optional members
+/// that a later version adds do not change it.
+void add_fingerprint(request_context& context);
 
 /// Hashes a canonical body with a secret key, because the body may contain a password. Never
 /// returns 0, which stands for "no body".

@@ -119,11 +119,14 @@ std::string parameters_of(const route& row, const api_resource& group) {
         out, R"({"in":"header","name":"Idempotency-Key","required":true,"description":)"
              R"("A new value for each operation, such as a UUID. A retry sends the same value.",)"
              R"("schema":{"type":"string","minLength":1,"maxLength":255}})");
+  const bool needs_version = std::ranges::count(row.problems, code::version_required) > 0;
   if (row.accepts_if_match() && row.at.method != http_method::get)
     append_comma_separated(
-        out, R"({"in":"header","name":"If-Match","description":)"
-             R"("The ETag of the version that you have seen. If the resource has changed since, )"
-             R"(nothing happens and the response is 412.","schema":{"type":"string"}})");
+        out,
+        std::string{needs_version ? R"({"required":true,)" : "{"} +
+            R"("in":"header","name":"If-Match","description":)"
+            R"("The ETag of the version that you have seen. If the resource has changed since, )"
+            R"(nothing happens and the response is 412.","schema":{"type":"string"}})");
   if (std::count(row.problems.begin(), row.problems.end(), code::projection_lagging) > 0)
     append_comma_separated(
         out, R"({"in":"header","name":"Min-Commit-Token","description":)"

@@ -2,6 +2,7 @@
 
 #include "actors/runtime/feed/audit_log.hpp"
 #include "actors/runtime/host/request_gate.hpp"
+#include "base/data_format.hpp"
 #include "gateway/routing/cursor.hpp"
 #include "gateway/routing/list_page.hpp"
 
@@ -47,16 +48,29 @@ void request_context::add_caller(request_envelope& to) const {
   to.staff_request = staff_request_of(*this);
   to.expected_version = expected_version;
   if (to.mode != request_mode::command || idempotent_request.is_none()) return;
-  to.mode = request_mode::keyed;
-  to.id = idempotent_request;
-  to.fingerprint = fingerprint;
+  add_key(to, idempotent_request, in_format9);
 }
 
 /// The id leaves out the command's fields, because a retry may have read other values for them.
 void request_context::add_optional_key(request_envelope& to) const {
   if (to.mode != request_mode::command || optional_key_id.is_none() || to.to.is_none()) return;
+  const auto of_command = [&](const request_id& whole) {
+    return derive_request_id(packed(whole), to_text(to.to), type_in(to.body));
+  };
+  add_key(to, of_command(optional_key_id), {.id = of_command(in_format9.id)});
+}
+
+void request_context::add_key(request_envelope& to, const request_id& id,
+                              const request_identity& former) const {
   to.mode = request_mode::keyed;
-  to.id = derive_request_id(packed(optional_key_id), to_text(to.to), type_in(to.body));
+  if (!has_format<10>(services().ports.entities.cluster_format())) {
+    to.id = former.id.is_none() ? id : former.id;
+    to.fingerprint = former.fingerprint;
+    return;
+  }
+  to.id = id;
+  to.fingerprint = fingerprint;
+  to.second_identity = former;  // the first attempt may have come before the gate opened
 }
 
 task<result<answer>> request_context::send_envelope(request_envelope sent) const {
@@ -71,7 +85,9 @@ handler_result request_context::replay_or_refuse(const problem& refusal) const {
   if (refusal.status() == 401 || refusal.status() >= 500) co_return refusal;
   auto lookup = lookup_after_refusal->request;
   auto stored = co_await relay_reply(std::move(lookup), lookup_after_refusal->read);
-  if (stored || stored.problem().retryable()) co_return stored;
+  if (stored || stored.problem().retryable() ||
+      stored.problem().code == code::idempotency_key_reused)
+    co_return stored;
   co_return refusal;
 }
 

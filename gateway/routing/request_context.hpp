@@ -59,7 +59,9 @@ struct request_context {
   std::string key{};                          ///< the Idempotency-Key, if the route requires one
   /// The request id derived from the Idempotency-Key; none if the route requires no key.
   request_id idempotent_request{};
-  std::uint64_t fingerprint = 0;  ///< hash of the body; 0 without an Idempotency-Key
+  /// The hash of the query, If-Match and the body; 0 without an Idempotency-Key.
+  std::uint64_t fingerprint = 0;
+  request_identity in_format9{};                    ///< see `identify_in_format9`
   std::optional<std::uint64_t> expected_version{};  ///< version in the header If-Match
   steady_instant deadline{};
   bool reads_nearest = false;  ///< the nearest replica answers a query of `call`, `send` or `relay`
@@ -67,7 +69,7 @@ struct request_context {
   /// the client has this version.
   mutable bool is_version_exact = true;
   mutable data_age age{};  ///< of the oldest replica that was read (nearest_reads.hpp)
-  /// Identifies the whole request if it has an Idempotency-Key that the route does not require.
+  /// The id derived from an Idempotency-Key that the route honours without requiring it.
   request_id optional_key_id{};
   mutable bool is_replay = false;  ///< the last command with such a key got a stored answer
   std::shared_ptr<const replay_lookup> lookup_after_refusal{};
@@ -208,6 +210,8 @@ struct request_context {
 
   void add_caller(request_envelope& to) const;
   void add_optional_key(request_envelope& to) const;
+  /// Makes a command keyed. `former` is its identity in data format 9.
+  void add_key(request_envelope& to, const request_id& id, const request_identity& former) const;
   task<result<answer>> send_envelope(request_envelope sent) const;
   /// Returns an empty id if the path names no entity of this kind.
   entity_id addressed_entity(kind_prefix kind) const;

@@ -292,8 +292,7 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
                          .settings = response.document ? shared_.settings() : nullptr};
   if (response.document) response.document->prepare_for(reader);
   // The ETag is the entity's version, which stays the same when the owner changes a fee.
-  if (!reader.has_used_settings || reader.settings->revision() == 0)
-    apply_if_none_match(context, response);
+  if (!reader.has_used_settings) apply_if_none_match(context, response);
   add_route_headers(context, limit, response);
   const bool is_picture = response.content_type.starts_with("image/");
   relabel_file_if_asked(request, response);

@@ -40,7 +40,7 @@ inline constexpr body_type json_body{
     .read = [](std::string_view json) -> result<std::shared_ptr<const void>> {
       return read_body(json, *layout_of<Body>, new Body{}, delete_body<Body>);
     },
-    .canonical = [](const void* body) { return to_json(*static_cast<const Body*>(body)); },
+    .layout = layout_of<Body>,
     .schema = [](schema_registry& schemas) { return schemas.of<Body>(schema_use::request); }};
 
 template <class Body>

@@ -48,7 +48,7 @@ problem full_disk_problem() {
 }
 
 problem key_reused_problem() {
-  return {code::idempotency_key_reused, "this key was used for a request with another body"};
+  return {code::idempotency_key_reused, "this key was used for another request"};
 }
 
 /// Only a deposed leader sends such an attempt, or a sender that `cluster recover` has turned back.
@@ -58,10 +58,21 @@ problem refuse_ended_delivery(const request_envelope& request) {
   return {code::gone, "the sender has confirmed that this delivery has ended"};
 }
 
-/// Returns the response to a retry whose body has this fingerprint.
-result<answer> replay_record(idempotency_record record, std::uint64_t fingerprint) {
+/// Returns true if the request repeats a first attempt that had this fingerprint.
+bool is_retry_of(std::uint64_t first, const request_envelope& request) {
+  const auto& second = request.second_identity;
+  return first == 0 || first == request.fingerprint || (second && first == second->fingerprint);
+}
+
+/// Returns an empty id if the request has only one.
+request_id second_id_of(const request_envelope& request) {
+  return request.second_identity ? request.second_identity->id : request_id{};
+}
+
+/// Returns the response to a request whose id has this record.
+result<answer> replay_record(idempotency_record record, const request_envelope& request) {
   if (record.row) return mark_as_replay(erased_response_problem());
-  if (record.fingerprint != 0 && record.fingerprint != fingerprint) return key_reused_problem();
+  if (!is_retry_of(record.fingerprint, request)) return key_reused_problem();
   if (record.refused) return mark_as_replay(*std::move(record.refused));
   return mark_as_replay(std::move(record.given));
 }
@@ -187,10 +198,12 @@ bool entity_host::is_too_busy_for(const request_envelope& request) const {
 /// or when the first attempt finishes.
 bool entity_host::try_join_first_attempt(const request_envelope& request) {
   auto* first = requests_.find(request.id).second;
+  if (const auto second = second_id_of(request); first == nullptr && !second.is_none())
+    first = requests_.find(second).second;
   if (first == nullptr) return false;
   if (!request.sink) return true;
   auto sender = make_waiter(request);
-  if (first->envelope.fingerprint != 0 && first->envelope.fingerprint != request.fingerprint) {
+  if (!is_retry_of(first->envelope.fingerprint, request)) {
     // Until the record is read, it is unknown which of the two bodies the key belongs to.
     const problem undecided{code::idempotency_in_progress, "another request is using this key"};
     requests_.respond(sender, first->awaiting_record ? undecided : key_reused_problem());
@@ -213,9 +226,12 @@ bool entity_host::try_join_first_attempt(const request_envelope& request) {
 /// the table meanwhile, so retries join it and a deferred reply finds it.
 void entity_host::look_up_record(std::uint64_t number, pending_request& entry) {
   std::vector<std::string> possible_keys;
-  for (const auto day : idempotency_days_.all()) {
-    auto key = keys::idempotency_record_key(number_, day, entry.envelope.id);
-    if (reads_.may_contain(family::requests, key)) possible_keys.push_back(std::move(key));
+  for (const auto& id : {entry.envelope.id, second_id_of(entry.envelope)}) {
+    if (id.is_none()) continue;
+    for (const auto day : idempotency_days_.all()) {
+      auto key = keys::idempotency_record_key(number_, day, id);
+      if (reads_.may_contain(family::requests, key)) possible_keys.push_back(std::move(key));
+    }
   }
   if (possible_keys.empty() || has_bug(bug::idempotency_records_ignored)) return;
   entry.awaiting_record = true;
@@ -236,7 +252,7 @@ void entity_host::on_record_read(std::uint64_t number, std::optional<idempotency
   const auto entity = entry->envelope.to;
   if (record) {
     count(ports_.metrics, &runtime_metrics::replays);
-    auto outcome = replay_record(*std::move(record), entry->envelope.fingerprint);
+    auto outcome = replay_record(*std::move(record), entry->envelope);
     if (outcome) outcome->commit = {.partition = number_, .index = committed_index_};
     respond_and_erase(number, outcome);
   } else if (expiry_.has_ended(entry->envelope)) {
@@ -502,8 +518,13 @@ void entity_host::store_response(pending_request& entry, idempotency_record reco
   const auto& request = entry.envelope;
   if (!request.delivery_day || record.given.bytes.empty()) record.is_view.reset();
   const auto day = std::max(idempotency_day_of(now), request.delivery_day.value_or(0));
-  write_idempotency_record(number_, day, request.id, std::move(record),
-                           ports_.entities->cluster_format(), batches_.open.rows);
+  const auto format = ports_.entities->cluster_format();
+  if (const auto second = second_id_of(request); !second.is_none()) {
+    auto copy = record;
+    copy.fingerprint = request.second_identity->fingerprint;
+    write_idempotency_record(number_, day, second, std::move(copy), format, batches_.open.rows);
+  }
+  write_idempotency_record(number_, day, request.id, std::move(record), format, batches_.open.rows);
   idempotency_days_.add_day(day);
   entry.recorded = true;
 }

@@ -68,6 +68,15 @@ def test_the_same_key_with_another_body_is_refused(seller):
     assert len(seller.api.get_all("/v1/me/listings")) == 1
 
 
+def test_the_same_key_with_another_if_match_is_refused(seller):
+    path = f"/v1/listings/{seller.sell()['id']}"
+    key, body = fresh_key(), {"delta": 1, "reason": "found"}
+    first = seller.api.post(f"{path}/stock-adjustments", body, key=key)
+    seller.api.post(f"{path}/stock-adjustments", body, key=key, if_match=first.etag).expect_problem(
+        422, "idempotency_key_reused")
+    assert seller.api.get(path).json["quantity"] == 2
+
+
 def test_a_key_is_specific_to_its_caller_and_path(market, seller):
     key = fresh_key()
     mine = seller.api.post("/v1/listings", bicycle(), key=key).expect(201)

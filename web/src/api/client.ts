@@ -88,9 +88,12 @@ async function sendKeyed(request: Request): Promise<Response> {
   // The name contains the body, and browsers write the session storage to disk: credentials stay in memory.
   const storage = path.startsWith('/v1/auth/') || name.includes('password":') ? memoryStorage : sessionStorage;
   const earlierKey = storage.getItem(name);
-  const key = earlierKey ?? randomKey();
-  storage.setItem(name, key);
+  // A retry repeats the first If-Match, even if the page has read a newer version meanwhile.
+  const stored = earlierKey ?? [randomKey(), request.headers.get('If-Match') ?? ''].join(' ').trim();
+  storage.setItem(name, stored);
+  const [key = '', version] = stored.split(' ');
   request.headers.set('Idempotency-Key', key);
+  if (version) request.headers.set('If-Match', version);
   for (let attempt = 0; ; ++attempt) {
     const response = await fetchWhenAdmitted(request).catch(() => undefined);
     const { outcome, why } = await judgeAttempt(response);

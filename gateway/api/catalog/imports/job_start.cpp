@@ -95,12 +95,12 @@ handler_result start_job(request_context& context, import_job::start command) {
     CO_TRY_VOID(co_await screener.screen(some));
     rest = rest.subspan(some.size());
   }
+  context.in_format9.fingerprint =
+      body_fingerprint_of(context.services().keys.fingerprint,
+                          context.query_parameters.canonical_filters() + context.request.body);
   auto request = context.request_to(id_of_new_job(context), command);
   if (request.body.size() > listings_bytes_max) co_return listings_too_large_problem();
   request.deadline = context.services().deadline();  // screening a large file takes time
-  request.fingerprint =
-      body_fingerprint_of(context.services().keys.fingerprint,
-                          context.query_parameters.canonical_filters() + context.request.body);
   co_return co_await context.relay(std::move(request));
 }
 
