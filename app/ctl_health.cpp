@@ -61,7 +61,7 @@ std::map<std::string, std::string> read_health_sentences(admin_client& cluster) 
 }
 
 void print_snapshot_progress(admin_client& cluster) {
-  const auto replicas = cluster.replicas("?snapshots=1");
+  const auto replicas = cluster.replicas();
   if (!replicas) return;
   for (const auto& one : replicas->value)
     if (one.snapshot_bytes)

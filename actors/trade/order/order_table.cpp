@@ -99,14 +99,10 @@ earning::order_stage stage_of(const state& s) {
   return is_kept ? received : contested;
 }
 
-bool may_correct_tracking(const state& s, role who) {
-  return who == role::seller && s.phase == phase::shipped && !follows_label(s);
-}
-
 std::vector<std::string> allowed_actions(const state& s, role who) {
   if (s.imported) return {};
   auto names = table.allowed_actions(s.phase, who);
-  std::erase(names, action<correct_tracking>);
+  if (follows_label(s)) std::erase(names, action<correct_tracking>);
   if (s.details.delivery == shipping_method::pickup) std::erase(names, action<ship>);
   else if (awaits_seller(s)) std::erase(names, action<confirm_receipt>);
   if (s.pickup_code.empty() || s.wrong_codes.size() == pickup_tries_max)

@@ -172,9 +172,7 @@ std::vector<picture_id> return_photos(const state& s);
 std::optional<instant> late_at(const state& s);
 earning::order_stage stage_of(const state& s);
 
-bool may_correct_tracking(const state& s, role who);
-/// Returns the actions of the table whose further conditions hold. It leaves out
-/// `correct_tracking`, which clients of earlier versions do not know.
+/// Returns the actions of the table whose further conditions hold.
 std::vector<std::string> allowed_actions(const state& s, role who);
 /// Returns what happens at the deadline of a phase that has one.
 milestone milestone_at_deadline(phase now);

@@ -193,7 +193,6 @@ handler_result list_own_replicas(request_context& context) {
 /// Does not read the controller, so it also works while partition 0 cannot commit.
 handler_result list_replicas(request_context& context) {
   if (wants_local_view(context)) co_return co_await list_own_replicas(context);
-  const bool shows_snapshots = context.query_parameters.integer_value("snapshots") == 1;
   const auto& ports = context.services().ports;
   std::vector<request_envelope> requests;
   for (keys::partition_number p = 0; p < ports.partitions.count(); ++p)
@@ -213,8 +212,7 @@ handler_result list_replicas(request_context& context) {
                           .is_leader = log.node == group.leader,
                           .index = log.index,
                           .behind = longest - log.index});
-      if (shows_snapshots && log.snapshot_bytes)
-        replicas.back().snapshot_bytes = *log.snapshot_bytes;
+      if (log.snapshot_bytes) replicas.back().snapshot_bytes = *log.snapshot_bytes;
     }
   }
   co_return json_response(200, replicas);
@@ -423,12 +421,7 @@ api_resource cluster_admin_routes() {
                        .example_values = R"({"partition": 0, "replicas": ["n1", "n2", "n3"]})"}),
           admin_route({.at = {get, "/admin/replicas"},
                        .summary = "Lists how far the log of each replica is.",
-                       .parameters = {local,
-                                      {.name = "snapshots",
-                                       .kind = parameter_kind::integer,
-                                       .description = "1: a replica that is receiving a snapshot "
-                                                      "has `snapshot_bytes`.",
-                                       .high = 1}},
+                       .parameters = {local},
                        .handler = list_replicas,
                        .responses = {json_response_spec<std::vector<replica_summary>>()},
                        .example_values = R"({"partition": 0, "index": 4711, "behind": 0})",

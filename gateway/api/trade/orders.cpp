@@ -183,8 +183,7 @@ api_resource order_routes() {
               {.at = {post, "/v1/orders/{id}/correct-tracking"},
                .summary = "Corrects the carrier and the tracking number that you have entered.",
                .description = "It works five times, while the order is `shipped` without a label "
-                              "of the market. `allowed_actions` does not list it. The buyer is "
-                              "notified, and no deadline moves.",
+                              "of the market. The buyer is notified, and no deadline moves.",
                .problems = {code::invalid_transition, code::limit_exceeded},
                .example_values = R"({"status": "shipped"})",
                .since_format = 9}),

@@ -48,9 +48,9 @@ def table_of(rows):
     return out.getvalue()
 
 
-def test_an_import_without_a_mode_stores_no_sku_but_is_recognised(seller):
+def test_an_import_without_a_mode_stores_the_sku(seller):
     run_import(seller, STOCK, "?status=published")
-    assert not any("sku" in one for one in listings(seller))
+    assert {one["sku"] for one in listings(seller)} == {"007", "B-2", "C-3"}
     update(seller, CHANGED)
     assert stock_of(seller) == AFTER_CHANGE
 
@@ -66,7 +66,7 @@ def test_only_the_seller_sees_the_sku(market, seller, buyer):
     assert export_rows(seller)[0]["sku"] == "AB-18"
     for seen in path, f"/v1/listings/{listing['id']}", "/v1/orders":
         assert b"AB-1" not in buyer.api.get(seen).body
-    assert "sku" not in seller.api.patch(f"/v1/listings/{listing['id']}", {"sku": ""}).expect(200)
+    assert seller.api.patch(f"/v1/listings/{listing['id']}", {"sku": ""}).expect(200)["sku"] is None
     assert "sku" not in export_rows(seller)[0]
 
 

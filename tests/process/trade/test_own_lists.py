@@ -213,7 +213,8 @@ def test_a_typed_tracking_number_is_corrected_until_the_delivery(seller, buyer):
     for name in "timers", "allowed_actions", "status":
         assert corrected[name] == shipped[name]
     assert corrected["fulfilment"]["late_at"] == shipped["fulfilment"]["late_at"]
-    assert "correct_tracking" not in shipped["allowed_actions"]
+    assert "correct_tracking" in shipped["allowed_actions"]
+    assert "correct_tracking" not in buyer.api.get(path).expect(200)["allowed_actions"]
     assert seller.api.post(f"{path}/correct-tracking", right).expect(200) == corrected
     seller.api.post(f"{path}/ship", wrong).expect_problem(409, "invalid_transition")
     assert buyer.api.get(path).expect(200)["fulfilment"]["tracking_url"].endswith("=222")

@@ -93,7 +93,7 @@ export function OrderSteps({ order, role }: { order: Order; role: Role }) {
           status={isReturnUndelivered(order) ? t.orders.events.return_undelivered : t.orders.statuses[order.status]}
           deadline={timer && `${outcomes[back && isReturnAddressRefused(order) ? 'refusedReturnAddress' : timer.type]} ${formatDeadline(timer.due_at)}`}
           steps={{ ...steps, ...cancellationSteps(t, order, role) }}
-          allowed={shownActions(order, role).filter((action) => !isAsked || !cancellationAnswers.includes(action))}
+          allowed={shownActions(order).filter((action) => !isAsked || !cancellationAnswers.includes(action))}
         >
           {(buttonOf) => mayDisputeDenial(order) ? (
             <>
@@ -150,20 +150,12 @@ export function OrderSteps({ order, role }: { order: Order; role: Role }) {
   );
 }
 
-/** `allowed_actions` never lists this. A label of the market has the carrier's own number, unless it was given up. */
-const mayCorrectTracking = ({ status, labels, dispute_id }: Order, role: Role) =>
-  role === 'seller' &&
-  status === 'shipped' &&
-  (!!dispute_id || ['voiding', 'voided', 'failed', undefined].includes(labels?.outbound?.status));
-
 /** While a label waits for its parcel, the carrier's scan reports the sending. */
-function shownActions(order: Order, role: Role): string[] {
-  const { allowed_actions, labels } = order;
+function shownActions({ allowed_actions, labels }: Order): string[] {
   const label = { ship: labels?.outbound, ship_return: labels?.return };
   const hasLabel = (action: string) =>
     (action === 'ship' || action === 'ship_return') && ['buying', 'ready'].includes(label[action]?.status ?? '');
-  const shown = allowed_actions.filter((action) => !hasLabel(action));
-  return mayCorrectTracking(order, role) ? [...shown, 'correct_tracking'] : shown;
+  return allowed_actions.filter((action) => !hasLabel(action));
 }
 
 function useSteps(t: Texts, order: Order, returnAddress: ReturnType<typeof useReturnAddress>): Record<string, Step> {

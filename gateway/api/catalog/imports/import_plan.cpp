@@ -151,8 +151,7 @@ parameter_specs import_parameters() {
       {.name = "mode",
        .kind = choice,
        .description = "With `update`, a line is the wanted state of the listing that its `id`, "
-                      "its `sku` or an earlier import names. `add` creates listings. Without a "
-                      "mode, the import adds, but does not store the column `sku`.",
+                      "its `sku` or an earlier import names. The default, `add`, creates listings.",
        .choices = "add|update"},
       {.name = "quantities",
        .kind = choice,
@@ -195,18 +194,13 @@ task<result<listing_file>> plan_import(request_context& context) {
   if (!file) co_return file;
   const auto& query = context.query_parameters;
   const bool looks_for_known = query.text_value("duplicates") != "create";
-  const bool has_skus = has_format<9>(services.ports.entities.cluster_format());
   if (looks_for_known) CO_TRY_VOID(co_await find_earlier_imports(context, file->lines));
-  if (looks_for_known && has_skus) CO_TRY_VOID(co_await find_known_listings(context, file->lines));
+  if (looks_for_known) CO_TRY_VOID(co_await find_known_listings(context, file->lines));
   if (options.updates) CO_TRY_VOID(co_await plan_wanted_states(context, *file));
-  // Version 0.4.0 has accepted the column, and its strict clients refuse a listing with an `sku`.
-  const bool stores_skus = has_skus && (options.is_ndjson || query.text_value("mode"));
-  for (auto& line : file->lines) {
+  for (auto& line : file->lines)
     drop_needless_notes(line, query.text_value("status") == "published");
-    if (!stores_skus) drop_field(line.fields, "sku");
-  }
   drop_repeated_notes(*file, note_texts::bare);
-  if (has_skus && !options.updates) CO_TRY_VOID(co_await note_ignored_cells(context, *file));
+  if (!options.updates) CO_TRY_VOID(co_await note_ignored_cells(context, *file));
   context.deadline = services.deadline();
   co_return file;
 }

@@ -4,7 +4,7 @@ import type { components } from '../../../api/schema';
 
 export const servicesQuery = {
   queryKey: ['connected services'],
-  queryFn: () => bodyOf(api.GET('/v1/admin/market/connections', { params: { query: { include: 'pictures' } } })),
+  queryFn: () => bodyOf(api.GET('/v1/admin/market/connections')),
 };
 
 export type ServiceList = Awaited<ReturnType<typeof servicesQuery.queryFn>>;
