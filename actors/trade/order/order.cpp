@@ -162,14 +162,14 @@ refusal handle(draft& d, const demand_replacement&) {
 // -- decide: timers -------------------------------------------------------------------------------
 
 refusal handle(draft& d, const remind& c) {
-  if (c.due != d.s.reminder || d.s.stopped_at) return {};
+  if (c.due != d.s.reminder || d.s.stopped_at || postpone_receipt(d)) return {};
   d.add(reminded{
       d.entry(awaits_seller(d.s) ? milestone::ship_reminded : milestone::receipt_reminded)});
   return {};
 }
 
 refusal handle(draft& d, const expire& c) {
-  if (c.due != d.s.deadline || d.s.stopped_at) return {};
+  if (c.due != d.s.deadline || d.s.stopped_at || postpone_receipt(d)) return {};
   if (is_parcel_lost(d.s)) {
     end_undelivered(d);
     refund_undelivered_items(d);
@@ -186,7 +186,6 @@ refusal handle(draft& d, const expire& c) {
 // -- decide: steps that have waited for credit ----------------------------------------------------
 
 refusal check_action(const draft& d) {
-  if (d.action == action<correct_tracking> && may_correct_tracking(d.s, d.who)) return {};
   auto why = table.check_allowed(d.s.phase, d.action, d.who, allowed_actions(d.s, d.who));
   if (const auto* reason = safeguard_against(d.s, d.who, d.action); why && reason != nullptr)
     why->detail = reason;

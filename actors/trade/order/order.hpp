@@ -478,6 +478,11 @@ struct shipment_recorded {
 struct tracking_corrected {
   parcel shipment;
 };
+/// The carrier has failed to deliver the parcel, so the order does not count as received yet.
+struct receipt_postponed {
+  instant until;  ///< the new deadline
+};
+RESALEHUB_DESCRIBE(receipt_postponed, until)
 struct wrong_code_entered {
   std::string code;
 };
@@ -568,7 +573,7 @@ using event =
                  refund_delayed, cancelled_label_used, outages_counted, address_changed,
                  address_refused, address_change_missed, emails_noted, cancellation_request_changed,
                  cancel_cause_noted, restore_noted, sending_stopped, sending_resumed,
-                 tracking_corrected>;
+                 receipt_postponed, tracking_corrected>;
 RESALEHUB_DESCRIBE(parts_assigned, refund, parts)
 RESALEHUB_DESCRIBE(bundle_recounted, surcharges)
 RESALEHUB_DESCRIBE(adopted, id, past, first_version)
@@ -621,7 +626,7 @@ struct sold_line {
   //! Pieces that the seller left out when approving that return.
   std::int64_t declined_quantity = 0;
   std::int64_t disputed_quantity = 0;  //!< Pieces in the open dispute.
-  //! The seller's article number at the purchase. Absent for the buyer, and if there was none.
+  //! The seller's article number at the purchase. Null for the buyer, and if there was none.
   since_format<9, std::string> sku = {};
 };
 //! The amount that the buyer has paid for an order, and the refunds.
@@ -737,7 +742,7 @@ struct view {
   std::vector<timer_view> timers = {};
   instant placed_at;      //!< When the purchase was paid.
   std::uint64_t version;  //!< Grows with each change.
-  //! The actions that the caller can take now. `correct_tracking` is never listed.
+  //! The actions that the caller can take now.
   std::vector<std::string> allowed_actions;
   bool holds_until_completed = false;  //!< True if the seller is not paid during the return period.
   //! True if the order waits for the caller. A dispute counts for both sides.

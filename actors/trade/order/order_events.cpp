@@ -113,6 +113,10 @@ void apply_event(state& s, const tracking_corrected& e) {
   s.shipment = e.shipment;
   s.tracking_corrections = s.tracking_corrections.value_or(0) + 1;
 }
+void apply_event(state& s, const receipt_postponed& e) {
+  s.deadline = e.until;
+  s.reminder = e.until - s.details.terms.receive_ms / 7;
+}
 void apply_event(state& s, const wrong_code_entered& e) { s.wrong_codes.insert(e.code); }
 void apply_event(state& s, const pickup_code_renewed& e) {
   s.pickup_code = e.pickup_code;

@@ -18,6 +18,8 @@ namespace {
 constexpr std::uint32_t label_attempts_max = 10;
 /// Each change of the address allows one more.
 constexpr std::uint32_t label_replacements_max = 2;
+/// In multiples of `receive_ms` from the shipping. The shipment asks the carrier for no longer.
+constexpr int delivery_wait_max = 8;
 constexpr std::uint32_t outbound_label = 0;
 constexpr std::size_t parcel_text_max = 60;
 
@@ -278,6 +280,19 @@ bool is_parcel_lost(const state& s) {
   const auto* link = followed_label(s);
   return s.phase == phase::shipped && link != nullptr &&
          link->reported.phase == shipment::phase::lost;
+}
+
+bool postpone_receipt(draft& d) {
+  const auto* link = followed_label(d.s);
+  if (d.s.phase != phase::shipped || link == nullptr || !has_format<10>(d.ctx.format)) return false;
+  if (link->reported.phase != shipment::phase::in_transit || !link->reported.has_failed_delivery)
+    return false;
+  const auto wait = d.s.details.terms.receive_ms;
+  const auto deadline = d.s.deadline.value();
+  const auto shipped_at = first_time_of(d.s, milestone::shipped);
+  if (!shipped_at || deadline >= *shipped_at + wait * delivery_wait_max) return false;
+  d.add(receipt_postponed{deadline + wait});
+  return true;
 }
 
 void apply_event(state& s, const labels_changed& e) {

@@ -17,6 +17,9 @@ void restrict_label_actions(const state& s, role who, std::vector<std::string>& 
 bool is_label_retry(const state& s, const command& c);
 /// Returns true if the order is cancelled at its deadline, instead of counting as received.
 bool is_parcel_lost(const state& s);
+/// Moves the deadline and returns true if the parcel's latest scan is a failed delivery. The parcel
+/// then arrives after all, goes back or counts as lost, and that decides the order.
+bool postpone_receipt(draft& d);
 /// Returns true while the label for the way to the buyer is being bought, or is ready for use.
 bool has_unscanned_label(const state& s);
 /// Returns true if the latest return has a label that has not failed.

@@ -247,16 +247,16 @@ TEST_CASE("a cancellation voids the label, and the seller pays for a used one", 
 }
 
 TEST_CASE("the rest of an earning pays for a used label before a void one", "[order][label]") {
-  const auto debt_with_first_label_in = [](std::uint32_t format) {
+  const auto debt = [](bool has_old_labels) {
     sale_with_label one;
-    one.rules.in_format(format);
-    one.run(seller, get_label).report(stage::ready).rules.in_format(9);
+    if (has_old_labels) one.rules.after_event(labels_changed{});  // without `pays_outbound_last`
+    one.run(seller, get_label).report(stage::ready);
     one.run(seller, replace(0)).report(void_accepted).report(stage::ready, 101);
     one.run(seller, cancel{}).report(stage::voided, 101).settle_all_but(500);
     return one.report(stage::in_transit).debt;
   };
-  CHECK(debt_with_first_label_in(9) == 0);
-  CHECK(debt_with_first_label_in(8) == 500);  // as its postings say
+  CHECK(debt(false) == 0);
+  CHECK(debt(true) == 500);  // as its postings say
 }
 
 TEST_CASE("a refund or chargeback after the delivery leaves the postage paid", "[order][label]") {
@@ -288,6 +288,27 @@ TEST_CASE("a parcel that is lost or comes back is refunded at the market's cost"
     CHECK((one->settle() == 2500 && one->debt == 0));
     for (const auto& [account, sum] : one->posted) CHECK(sum == 0);
   }
+}
+
+TEST_CASE("an order whose delivery has failed waits for the parcel", "[order][label]") {
+  sale_with_label one;
+  one.run(seller, get_label)
+      .report(report_shipment{.phase = stage::in_transit, .has_failed_delivery = true});
+  const auto first = one.rules.state().deadline.value();
+  const auto wait = one.rules.state().details.terms.receive_ms;
+  one.run(this_order, remind{one.rules.state().reminder.value()});
+  CHECK(one.rules.state().deadline == first + wait);
+  CHECK(one.run(this_order, expire{first + wait}).status() == phase::shipped);
+
+  auto back = one;
+  CHECK(back.report(stage::returned).status() == phase::cancelled);
+  auto lost = one;
+  CHECK(lost.report(stage::lost).run(this_order, expire{first + 2 * wait}).status() ==
+        phase::cancelled);
+  // The carrier is asked for eight periods, and the first deadline came after two.
+  for (int periods = 2; periods < 6; ++periods)
+    CHECK(one.run(this_order, expire{first + periods * wait}).status() == phase::shipped);
+  CHECK(one.run(this_order, expire{first + 6 * wait}).status() == phase::received);
 }
 
 TEST_CASE("a return does not lapse while the seller's address is refused", "[order][label]") {

@@ -973,6 +973,7 @@ TEST_CASE("golden bytes of order events decode", "[order]") {
        outages_counted{std::chrono::hours{2}, noon},
        shipment_recorded{box},
        tracking_corrected{box},
+       receipt_postponed{noon},
        wrong_code_entered{"000000"},
        return_changed{{{{1, 2}}, "Too small", "Used", box}},
        dispute_linked{nth<dispute_id>(1)},
