@@ -297,6 +297,9 @@ decision<event> rule_on_content(const state& s, const decide_& c, const context&
     d.events.push_back(upholds ? event{upheld{made}} : event{overturned{made}});
     advance_restriction(s, upholds ? restriction::phase::upheld : restriction::phase::reversed,
                         c.body.note, d);
+    const bool has_suspended = s.first_ruling && s.first_ruling->body.decision == outcome::suspend;
+    if (!upholds && has_suspended && has_format<10>(ctx.format))
+      d.effects.push_back(send_to(s.content.author, user::set_standing{account_standing::good}));
   } else {
     if (hides && gives_reasons(ctx))
       impose_restriction(s.content.author, statement_of_ruling(s, c), ctx, d);

@@ -56,9 +56,12 @@ struct access_state {
   std::optional<restriction::restriction_id> restriction_id = {};  ///< of the present standing
   since_format<8, std::vector<staff_invitation>> invitations = {};
   since_format<8, personal<membership_record>> membership = {};
+  /// The moderation case that is the only cause of the present suspension.
+  since_format<10, entity_id> suspending_case = {};
   static constexpr std::string_view packed_only_if_set[] = {"restriction_id"};
 };
-RESALEHUB_DESCRIBE(access_state, privileges, api_keys, restriction_id, invitations, membership)
+RESALEHUB_DESCRIBE(access_state, privileges, api_keys, restriction_id, invitations, membership,
+                   suspending_case)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -116,10 +119,13 @@ struct standing_set {
   account_standing standing;
   std::optional<restriction_reason> reason;
   std::optional<restriction::restriction_id> restriction_id = {};
+  since_format<10, entity_id> suspending_case = {};
   static constexpr bool changes_access = true;
   static constexpr std::string_view audit_action = "user.standing_set";
   std::string audit_detail() const;
 };
+/// The suspension has got a further cause, so an appeal in its first case does not end it.
+struct suspension_repeated {};
 struct key_saved {  ///< The key was created, edited or rotated.
   std::uint64_t number;
   api_key key;
@@ -139,7 +145,7 @@ struct key_used {
   instant at;
 };
 RESALEHUB_DESCRIBE(roles_set, roles)
-RESALEHUB_DESCRIBE(standing_set, standing, reason, restriction_id)
+RESALEHUB_DESCRIBE(standing_set, standing, reason, restriction_id, suspending_case)
 RESALEHUB_DESCRIBE(key_saved, number, key, is_new)
 RESALEHUB_DESCRIBE(key_revoked, number)
 RESALEHUB_DESCRIBE(key_used, number, at)

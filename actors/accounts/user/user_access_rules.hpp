@@ -27,6 +27,7 @@ result<decision<event>> enforce_access(const state& s, result<decision<event>> m
 
 void apply_event(state& s, const roles_set& e);
 void apply_event(state& s, const standing_set& e);
+void apply_event(state& s, const suspension_repeated& e);
 void apply_event(state& s, const key_saved& e);
 void apply_event(state& s, const key_revoked& e);
 void apply_event(state& s, const key_used& e);

@@ -693,6 +693,28 @@ TEST_CASE("a delivered role needs no live session, and replaces no other role") 
       .refused(code::already_exists);
 }
 
+TEST_CASE("a case ends only a suspension that it alone has caused") {
+  const entity_id first = nth<moderation::case_id>(1);
+  const entity_id second = nth<moderation::case_id>(2);
+  const set_standing suspend{account_standing::suspended, restriction_reason::spam};
+  const auto after_appeal = [&](given_user one) {
+    one.after(first, set_standing{account_standing::good});
+    return one.state().access.privileges.standing;
+  };
+  CHECK(after_appeal(active().after(first, suspend)) == account_standing::good);
+  for (const entity_id& other : {second, entity_id{staff_caller}}) {
+    CHECK(after_appeal(active().after(other, suspend)) == account_standing::suspended);
+    CHECK(after_appeal(active().after(other, suspend).after(first, suspend)) ==
+          account_standing::suspended);
+    CHECK(after_appeal(active().after(first, suspend).after(other, suspend)) ==
+          account_standing::suspended);
+  }
+  CHECK(after_appeal(active()
+                         .after(first, suspend)
+                         .after(staff_caller, set_standing{account_standing::banned})) ==
+        account_standing::banned);
+}
+
 TEST_CASE("the account of a removed member reports to its departure") {
   const auto d = active().when(staff_caller, decide_membership{membership_status::removed});
   CHECK(std::ranges::count(d.effects<send>(), departure::report(ann, {}).to, &send::to) == 1);
@@ -724,6 +746,7 @@ TEST_CASE("golden bytes of user events decode") {
                        roles_set{{staff_role::support}},
                        standing_set{account_standing::banned, restriction_reason::spam},
                        key_saved{2, {std::string{"Sync"}, {"orders:read"}, noon}, true},
+                       suspension_repeated{},
                        key_revoked{2},
                        key_used{2, noon},
                        begun,
