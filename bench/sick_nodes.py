@@ -189,6 +189,7 @@ class Purchase:
 class Buyers:
     def __init__(self, market: Market) -> None:
         shop = RetryingMarket(market.nodes[0].http)
+        self.purchase_numbers = itertools.count()
         self.listings = [shop.seller().sell(quantity=1000)["id"] for _ in range(PEOPLE)]
         self.tokens = [shop.person().api.token for _ in range(PEOPLE)]
         self.market = market
@@ -220,9 +221,12 @@ class Buyers:
     def buy(self) -> None:
         running = [one for one in self.market.nodes if one not in self.market.lost]
         node = random.choice([one for one in running if one not in self.unready] or running)
-        body = {"listing_id": random.choice(self.listings), "quantity": 1,
-                "complete": {"payment_method": CARD}}
-        fields = {"Authorization": f"Bearer {random.choice(self.tokens)}",
+        # The pairs take turns, because a buyer cannot pay for one listing twice at once.
+        listing, buyer = divmod(next(self.purchase_numbers) % PEOPLE**2, PEOPLE)
+        body = {"listing_id": self.listings[(listing + buyer) % PEOPLE], "quantity": 1,
+                "complete": {"payment_method": CARD,
+                             "expected_total": {"amount": 4500, "currency": "EUR"}}}
+        fields = {"Authorization": f"Bearer {self.tokens[buyer]}",
                   "Content-Type": "application/json", "Idempotency-Key": fresh_key()}
         client = Client(node.http, seconds=RESPONSE_S_MAX)
         began_at, has_failed = time.monotonic(), True

@@ -27,5 +27,7 @@ def start_auctions(shop: Shop) -> None:
     for title, (terms, maxima) in AUCTIONS.items():
         listing, seller = shop.listings[title]
         shop.send(seller, "PUT", f"/v1/listings/{listing}/auction", terms)
+        seen = shop.send(seller, "GET", f"/v1/listings/{listing}")["version"]
         for bidder, maximum in maxima.items():
-            shop.post(bidder, f"/v1/listings/{listing}/bids", {"maximum": euros(maximum)})
+            shop.post(bidder, f"/v1/listings/{listing}/bids",
+                      {"maximum": euros(maximum), "listing_version": seen})

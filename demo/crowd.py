@@ -1,8 +1,9 @@
-"""Lets a crowd buy from one listing at the same moment, and prints the responses of each second.
+"""Lets a crowd buy from one seller at the same moment, and prints the responses of each second.
 
-docs/evaluate.md runs it against a sandbox. The listing has one item for each buyer. A buyer is a
-connection that sends one purchase, and repeats it with the same idempotency key after a retryable
-error. All buyers share one account and one address, so a large crowd needs raised rate limits.
+docs/evaluate.md runs it against a sandbox. A buyer is a connection that sends one purchase, and
+repeats it with the same idempotency key after a retryable error. An account cannot pay for one
+listing twice at once, so 100 buyers are 10 new accounts that each buy 10 listings. They share one
+network address, so the crowd needs raised rate limits and lifted safeguards.
 """
 
 import argparse
@@ -10,6 +11,7 @@ import asyncio
 import collections
 import dataclasses
 import json
+import math
 import resource
 import sys
 import time
@@ -18,6 +20,7 @@ from typing import Any
 
 from demo.client import fresh_key
 
+PRICE = {"amount": 900, "currency": "EUR"}
 RETRY_SECONDS_MAX = 300
 
 
@@ -45,9 +48,10 @@ class Connection:
 
     async def send(self, method: str, path: str, body: object, key: str) -> Response:
         text = "" if body is None else json.dumps(body)
+        authorization = f"Authorization: Bearer {self.token}\r\n" if self.token else ""
         self.writer.write(
             f"{method} {path} HTTP/1.1\r\nHost: {self.shop.netloc}\r\n"
-            f"Authorization: Bearer {self.token}\r\nIdempotency-Key: {key}\r\n"
+            f"{authorization}Idempotency-Key: {key}\r\n"
             f"Content-Type: application/json\r\nContent-Length: {len(text)}\r\n\r\n{text}".encode())
         first, *lines = (await self.reader.readuntil(b"\r\n\r\n")).decode().strip().splitlines()
         headers = dict(line.lower().split(": ", 1) for line in lines)
@@ -89,21 +93,40 @@ def describe(responses: list[Response]) -> str:
     return text
 
 
-async def run_sale(shop: str, seller_token: str, buyer_token: str, count: int) -> None:
+async def sign_up(shop: str) -> str:
+    """Returns the access token of a new account."""
+    visitor = Connection(shop, "", responses=[])
+    await visitor.open()
+    session = await visitor.call("POST", "/v1/auth/signup", {
+        "email": f"{fresh_key()}@crowd.example", "password": fresh_key(), "display_name": "Kim"})
+    return session["access_token"]
+
+
+async def publish(shop: str, seller_token: str, number: int, quantity: int) -> str:
+    """Returns the id of a new listing."""
     seller = Connection(shop, seller_token, responses=[])
     await seller.open()
     listing = await seller.call("POST", "/v1/listings", {
-        "title": "Bicycle bell", "description": "Loud.", "category": "bikes.city",
-        "condition": "good", "price": {"amount": 900, "currency": "EUR"}, "quantity": count})
+        "title": f"Bicycle bell {number}", "description": "Loud.", "category": "bikes.city",
+        "condition": "good", "price": PRICE, "quantity": quantity})
     await seller.call("POST", f"/v1/listings/{listing['id']}/publish", {})
+    return listing["id"]
+
+
+async def run_sale(shop: str, seller_token: str, count: int) -> None:
+    side = math.ceil(math.sqrt(count))
+    tokens = await asyncio.gather(*(sign_up(shop) for _ in range(side)))
+    listings = await asyncio.gather(*(publish(shop, seller_token, n, side) for n in range(side)))
 
     responses: list[Response] = []
-    buyers = [Connection(shop, buyer_token, responses) for _ in range(count)]
+    buyers = [Connection(shop, tokens[n % side], responses) for n in range(count)]
     for buyer in buyers:  # all connect first, so that their requests arrive together
         await buyer.open()
-    purchase = {"listing_id": listing["id"], "quantity": 1,
-                "complete": {"payment_method": "pm_card_visa"}}
-    sale = asyncio.gather(*(buyer.call("POST", "/v1/checkouts", purchase) for buyer in buyers))
+    purchase = {"quantity": 1,
+                "complete": {"payment_method": "pm_card_visa", "expected_total": PRICE}}
+    sale = asyncio.gather(*(
+        buyer.call("POST", "/v1/checkouts", purchase | {"listing_id": listings[n // side]})
+        for n, buyer in enumerate(buyers)))
     started_at = time.monotonic()
     while not sale.done():
         await asyncio.wait([sale], timeout=1)
@@ -117,13 +140,12 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="python3 -m demo.crowd", description=__doc__)
     parser.add_argument("shop", help="a node's public listener, such as http://127.0.0.1:8081")
     parser.add_argument("seller_token", help="the access token of a seller")
-    parser.add_argument("buyer_token", help="the access token that all buyers use")
     parser.add_argument("buyers", type=int, help="the size of the crowd")
     given = parser.parse_args()
     _, files_max = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
     try:
-        asyncio.run(run_sale(given.shop, given.seller_token, given.buyer_token, given.buyers))
+        asyncio.run(run_sale(given.shop, given.seller_token, given.buyers))
     except (Failure, OSError) as error:
         sys.exit(f"crowd: {error}")
 

@@ -124,9 +124,10 @@ class History:
 
     def buy(self, model: Row, listing: str, end: Callable[[Sale], None]) -> None:
         buyer = self.chance.choice(self.buyers)
-        body = {"listing_id": listing, "quantity": 1, "address": self.shop.addresses[buyer],
-                "complete": {"payment_method": "pm_sandbox_fees"}}
-        paid = self.shop.post(buyer, "/v1/checkouts", body, key=fresh_key())
+        body = {"listing_id": listing, "quantity": 1, "address": self.shop.addresses[buyer]}
+        checkout = self.shop.post(buyer, "/v1/checkouts", body, key=fresh_key())
+        paid = self.shop.post(buyer, f"/v1/checkouts/{checkout['id']}/complete",
+                              {"payment_method": "pm_sandbox_fees"}, key=fresh_key())
         order = self.shop.send(buyer, "GET", f"/v1/orders/{paid['order_ids'][0]}")
         end(Sale(buyer, model["seller"], listing, order["id"], order["fulfilment"]["pickup_code"]))
 

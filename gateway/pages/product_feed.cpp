@@ -69,13 +69,14 @@ bool is_fit_for_feed(const market::active_settings& settings, const search::card
 void add_feed_item(html& out, const page_visit& visit, const search::document& document) {
   const auto& listing = document.card;
   const auto& description = document.description.empty() ? listing.title : document.description;
+  auto price = market::buyer_price(visit.settings, listing.category, listing.price);
+  if (listing.auction) price = listing.auction->buyer_price.value_or(price);
   out.add(
       "\n<item><g:id>{}</g:id><title>{}</title><description>{}</description><link>{}</link>",
       to_text(listing.id), listing.title, utf8_prefix(description, feed_description_bytes_max),
       visit.canonical_url(listing_page_path(listing.id, listing.title), visit.texts.language()));
   out.add("<g:image_link>{}{}</g:image_link><g:price>{}</g:price><g:condition>{}</g:condition>",
-          visit.site, photo_path(listing.images.front(), 1600),
-          to_text(market::buyer_price(visit.settings, listing.category, listing.price)),
+          visit.site, photo_path(listing.images.front(), 1600), to_text(price),
           listing.condition == listing::condition::new_ ? "new" : "used");
   out.add(
       "<g:availability>in_stock</g:availability><g:identifier_exists>no</g:identifier_exists>"

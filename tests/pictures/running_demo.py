@@ -32,13 +32,14 @@ class RunningDemo:
         self.node.options |= options
         self.node.start(seconds=60)
 
-    def send(self, person: str, method: str, path: str, body: object = None) -> Any:
+    def send(self, person: str, method: str, path: str, body: object = None,
+             headers: dict[str, str] | None = None) -> Any:
         if person not in self.shop.tokens:
             self.shop.sign_in(person)
         key = fresh_key() if method == "POST" else None
         # Unlike the demo, a scene fails at a rate limit: the wait can last many minutes.
         return Client(self.node.http).call(method, path, body, token=self.shop.tokens[person],
-                                           key=key).expect(200, 201)
+                                           key=key, headers=headers).expect(200, 201)
 
     def get(self, person: str, path: str) -> Any:
         return self.send(person, "GET", path)

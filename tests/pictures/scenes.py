@@ -26,9 +26,10 @@ def press(page: Page, name: str) -> None:
 
 def buy(market: RunningDemo, **goods: object) -> str:
     """Returns the id of Mara's paid order."""
-    return market.post("mara", "/v1/checkouts", goods | {
-        "address": read_toml("people.toml")["addresses"]["mara"],
-        "complete": {"payment_method": "pm_card_visa"}})["order_ids"][0]
+    checkout = market.post("mara", "/v1/checkouts", goods | {
+        "address": read_toml("people.toml")["addresses"]["mara"]})
+    return market.post("mara", f"/v1/checkouts/{checkout['id']}/complete",
+                       {"payment_method": "pm_card_visa"})["order_ids"][0]
 
 
 # -- buyers and sellers ----------------------------------------------------------------------------
@@ -42,7 +43,8 @@ def bargain_and_buy(market: RunningDemo, page: Page) -> None:
     room = market.post("mara", "/v1/rooms", {"listing_id": listing})["id"]
     market.say("mara", room, "Hello Pilar! Would you take a little less for the coat?")
     offer = market.post("mara", f"/v1/listings/{listing}/offers", {"amount": money("100")})
-    market.post("pilar", f"/v1/offers/{offer['id']}/accept")
+    market.send("pilar", "POST", f"/v1/offers/{offer['id']}/accept", {},
+                {"If-Match": f'"v{offer["version"]}"'})
     order = buy(market, offer_id=offer["id"])
     market.post("pilar", f"/v1/orders/{order}/ship",
                 {"carrier": "DHL", "tracking_number": "00340434161094042557"})

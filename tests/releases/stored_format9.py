@@ -8,7 +8,7 @@ from harness.client import fresh_key
 from harness.market import change_market
 from harness.payouts import wait_for
 from harness.releases import ReturningPerson
-from harness.story import CARD, Person, euros
+from harness.story import Person, buy_at_any_total, euros
 from harness.waiting import wait_until
 from stored_format8 import EXTRA_PRICE, SAFEGUARDS, StoredFormat8
 from stored_market import post
@@ -65,9 +65,10 @@ class StoredFormat9:
             post(self.buyer.api, f"/v1/listings/{one['id']}/offers", amount=euros(1500))["id"]
             for one in (listing, self.seller.sell(title="Inner tube", price=euros(1800))))
         for offer in first, second:
-            post(self.seller.api, f"/v1/offers/{offer}/accept")
-        order = self.seller.ship(post(self.buyer.api, "/v1/checkouts", offer_id=first,
-                                      other_offer_ids=[second], complete={"payment_method": CARD}))
+            self.seller.accept({"id": offer})
+        order = self.seller.ship(buy_at_any_total(
+            self.buyer.api.post_with_key,
+            {"offer_id": first, "other_offer_ids": [second]}).expect(201))
         post(self.seller.api, f"/v1/orders/{order['id']}/correct-tracking", carrier="UPS",
              tracking_number="1Z999")
 

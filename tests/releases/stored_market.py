@@ -5,7 +5,7 @@ months of the node's clock, so that one month has invoices and the next one can 
 from harness import advertising, books, codes, market_files, parcels, payouts, pictures, sellers
 from harness.invoices import INVOICES
 from harness.market import change_market
-from harness.story import CARD, DECLINED_CARD, Market, euros
+from harness.story import CARD, DECLINED_CARD, Market, buy_at_any_total, euros
 from harness.waiting import wait_until
 
 ADDRESS = {"name": "Zoë Krüger", "line1": "Hafenstraße 5", "postal_code": "20095",
@@ -207,7 +207,7 @@ class StoredMarket:
         offers = f"/v1/listings/{self.listing['id']}/offers"
         offer = post(buyer.api, offers, amount=euros(3000))["id"]
         post(seller.api, f"/v1/offers/{offer}/counter", amount=euros(4000))
-        post(buyer.api, f"/v1/offers/{offer}/accept")
+        buyer.accept({"id": offer})
         post(self.other.api, offers, amount=euros(3500))
 
         post(seller.api, "/v1/me/seller/coupons", code="SPRING", percent_off=15, uses_max=20,
@@ -299,14 +299,13 @@ class StoredMarket:
         def offer_bundle():
             offer = post(buyer.api, "/v1/offers", listing_ids=[self.racer["id"], pedals["id"]],
                          amount=euros(110_000))
-            return post(business.api, f"/v1/offers/{offer['id']}/accept")
+            return business.accept(offer)
 
         # With two sales of the racer, the business is in the yearly report.
         for start in {"offer_id": offer_bundle()["id"]}, {"listing_id": self.racer["id"],
                                                           "quantity": 1}:
-            order = buyer.receive(business.ship(post(
-                buyer.api, "/v1/checkouts", **start, address=ADDRESS,
-                complete={"payment_method": CARD})))
+            bought = buy_at_any_total(buyer.api.post_with_key, start | {"address": ADDRESS})
+            order = buyer.receive(business.ship(bought.expect(201)))
         self.withdrawn_order = post(buyer.api, f"/v1/orders/{order['id']}/withdraw")["id"]
         business.edit(self.racer, description="The orders keep the earlier description.")
         self.bundle_offer = offer_bundle()

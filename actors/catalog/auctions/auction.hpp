@@ -341,7 +341,7 @@ struct view {
   //! For bidders, any of `place_bid`, `buy_now` and `lower_maximum`. For the seller, any of
   //! `plan_auction`, `drop_auction`, `end_auction` and `offer_to_next`.
   std::vector<std::string> allowed_actions = {};
-  //! Absent unless the seller has ended the auction early.
+  //! Null unless the seller has ended the auction early.
   since_format<9, auctions::end_reason> end_reason = {};
   //! True if `offer_id` comes from `offer_to_next`; otherwise null.
   since_format<9, bool> is_second_chance = {};

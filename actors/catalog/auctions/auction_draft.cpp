@@ -182,7 +182,8 @@ std::vector<std::string> auction_draft::allowed_actions() const {
   if (ctx.caller != item.seller) {
     // An outage that is not recorded yet will move the end.
     const bool has_time = ctx.now < a.ends_at || (ctx.operations && ctx.operations->is_in_outage);
-    if (a.status != stage::running || !has_time || !has_checkout()) return names;
+    if (a.status != stage::running || !has_time || !has_checkout() || item.review.is_edit_waiting)
+      return names;
     names.emplace_back(action<place_bid>);
     if (a.terms.buy_now_price && a.bids.empty()) names.emplace_back(action<buy_now>);
     if (is_leading(a, ctx.caller) && a.bids.front().maximum > a.price)
@@ -197,7 +198,7 @@ std::vector<std::string> auction_draft::allowed_actions() const {
   if (is_binding(a) || !is_editable) return names;
   if (settings() != nullptr && !check_piece()) names.emplace_back(action<plan_auction>);
   names.emplace_back(action<drop_auction>);
-  if (has_next_bidder()) names.emplace_back(action<offer_to_next>);
+  if (has_next_bidder() && !item.review.is_edit_waiting) names.emplace_back(action<offer_to_next>);
   return names;
 }
 
@@ -236,7 +237,7 @@ view auction_draft::view_for_caller() const {
                          .is_leading = is_leading(a, ctx.caller)};
   const bool is_seller = ctx.caller == item.seller;
   if (a.winner && (is_seller || ctx.caller == a.winner->buyer)) out.offer_id = a.winner->offer;
-  if (a.winner && out.offer_id) out.is_second_chance = a.winner->has_chosen_price;
+  if (a.winner && out.offer_id && a.winner->is_second_chance) out.is_second_chance = true;
   if (is_seller) out.terms = a.terms;
   if (std::ranges::count(out.allowed_actions, action<offer_to_next>) > 0) out.next_price = current;
   return out;

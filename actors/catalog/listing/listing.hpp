@@ -80,7 +80,7 @@ struct details {
   //! The manufacturer and the warnings, which a business in the EU must show. Null if not stated.
   std::optional<safety_details> product_safety = {};
   //! The seller's own number for the item, which need not be unique; an empty text clears it.
-  //! Absent without one, and for everybody but the seller.
+  //! Null without one, and for everybody but the seller.
   since_format<9, personal<sku_text>> sku = {};
 };
 RESALEHUB_DESCRIBE_GROUP(details, title, description, category, condition, price, shipping_options,
@@ -146,9 +146,10 @@ struct review_state {
   std::uint32_t edit_revision = 0;
   std::vector<picture_id> hidden_pictures;           ///< as reported to them
   since_format<9, bool> is_held_by_safeguards = {};  ///< a clean edit then needs no moderator
+  since_format<10, bool> is_edit_waiting = {};  ///< no moderator has decided on `held_edit` yet
 };
 RESALEHUB_DESCRIBE(review_state, standing, phase_if_approved, held_edit, edit_revision,
-                   hidden_pictures, is_held_by_safeguards)
+                   is_edit_waiting, hidden_pictures, is_held_by_safeguards)
 
 /// Events of sold_prices.hpp. The state keeps the latest of each.
 struct price_agreed {
@@ -515,6 +516,8 @@ struct rejected {
 struct edit_held {
   partial<details> changes;
   std::uint32_t revision;
+  /// After a moderator's rejection, the event is repeated without this flag.
+  since_format<10, bool> is_waiting = {};
 };
 struct held_edit_ended {};  ///< it was approved, withdrawn, or replaced by a clean edit
 struct hidden_pictures_set {
@@ -543,7 +546,7 @@ RESALEHUB_DESCRIBE(submitted, revision, at, is_held_by_safeguards)
 RESALEHUB_DESCRIBE(approved, at)
 RESALEHUB_DESCRIBE(changes_requested, at)
 RESALEHUB_DESCRIBE(rejected, at)
-RESALEHUB_DESCRIBE(edit_held, changes, revision)
+RESALEHUB_DESCRIBE(edit_held, changes, revision, is_waiting)
 RESALEHUB_DESCRIBE(hidden_pictures_set, pictures)
 RESALEHUB_DESCRIBE(sale_undone, order, quantity)
 RESALEHUB_DESCRIBE(offer_added, offer, replaced)

@@ -136,6 +136,7 @@ void hide(state& s, phase to, moderation::content_status status, instant at) {
     s.review.phase_if_approved = s.phase;
   s.review.standing.status = status;
   s.review.held_edit = {};
+  s.review.is_edit_waiting.reset();
   set_phase(s, to, at);
 }
 void apply_event(state& s, const submitted& e) {
@@ -158,8 +159,12 @@ void apply_event(state& s, const approved& e) {
 void apply_event(state& s, const edit_held& e) {
   s.review.held_edit = e.changes;
   s.review.edit_revision = e.revision;
+  s.review.is_edit_waiting = e.is_waiting;
 }
-void apply_event(state& s, const held_edit_ended&) { s.review.held_edit = {}; }
+void apply_event(state& s, const held_edit_ended&) {
+  s.review.held_edit = {};
+  s.review.is_edit_waiting.reset();
+}
 void apply_event(state& s, const hidden_pictures_set& e) { s.review.hidden_pictures = e.pictures; }
 void apply_event(state& s, const edition_kept& e) { s.editions = e.count; }
 void apply_event(state& s, const edition_pinned&) { s.editions = pinned(s.editions); }

@@ -103,7 +103,7 @@ result<decision<event>> review_correction(const state& s, const edit& c, edited 
   return d;
 }
 
-result<decision<event>> review_edit(const state& s, const edit& c, edited e) {
+result<decision<event>> review_edit(const state& s, const edit& c, edited e, const context& ctx) {
   decision<event> d;
   if (!e.changes.is_empty()) d.events.push_back(e);
   const auto texts = take_texts(e.changes, s.details);
@@ -126,7 +126,9 @@ result<decision<event>> review_edit(const state& s, const edit& c, edited e) {
   content.item = edit_item;
   const auto held =
       moderation::submit(content, screened, {.revision = s.review.edit_revision}, d.effects);
-  d.events = {edit_held{.changes = texts, .revision = held.revision}};
+  edit_held waiting{.changes = texts, .revision = held.revision};
+  if (has_format<10>(ctx.format)) waiting.is_waiting = true;
+  d.events = {std::move(waiting)};
   if (!e.changes.is_empty()) d.events.push_back(std::move(e));
   return d;
 }
@@ -137,12 +139,14 @@ decision<event> carry_out_verdict(const state& s, const moderation::verdict& c,
   decision<event> d{.reply = empty_reply()};
   if (s.phase == phase::draft || s.phase == phase::removed) return d;
   if (c.content.item == edit_item) {
-    // A rejected edit is kept, because an appeal can still approve it.
     const moderation::standing held{.status = content_status::pending,
                                     .revision = s.review.edit_revision};
-    if (moderation::is_current(c, held, ctx) && c.standing.is_public() &&
-        !s.review.held_edit.is_empty())
+    if (!moderation::is_current(c, held, ctx) || s.review.held_edit.is_empty()) return d;
+    // A rejected edit is kept, because an appeal can still approve it.
+    if (c.standing.is_public())
       d.events = {edited{.changes = s.review.held_edit, .at = ctx.now}, held_edit_ended{}};
+    else if (s.review.is_edit_waiting)
+      d.events = {edit_held{.changes = s.review.held_edit, .revision = held.revision}};
     return d;
   }
   // After a request for changes the seller edits freely, so the case no longer knows the texts.

@@ -17,7 +17,7 @@ void review_publication(const state& s, const moderation::screening& screened, c
                         decision<event>& d);
 /// Decides an edit of a public listing; `e` has the fields that differ. Fields other than the texts
 /// change at once. Setting a held text back to its public value withdraws the held edit.
-result<decision<event>> review_edit(const state& s, const edit& c, edited e);
+result<decision<event>> review_edit(const state& s, const edit& c, edited e, const context& ctx);
 /// Decides an edit of a listing that waits for a moderator. It publishes the listing if only the
 /// safeguards had held it, and no longer do.
 result<decision<event>> review_correction(const state& s, const edit& c, edited e);

@@ -51,7 +51,6 @@ task<result<start_draft>> draft_from_listing(const request_context& context, lis
                                              const checkout::start_body& body) {
   const auto quantity = body.quantity->value;
   start_draft out;
-  out.wanted.listings.push_back(id);
   out.command.lines.push_back(make_wanted_line(id, quantity));
   if (body.buyer_price) out.command.lines.back().buyer_price = body.buyer_price->value;
   auto query = context.request_to(id, listing::read_quote{});
@@ -63,7 +62,6 @@ task<result<start_draft>> draft_from_listing(const request_context& context, lis
     out.quoted_by = quote->leadership;
     out.command.lines.back().listing = std::move(quote->reply);
   }
-  if (!quote || reads_blocks) out.wanted.listings.clear();
   co_return out;
 }
 

@@ -66,6 +66,15 @@ handler_result make_bundle_offer(request_context& context, const offer::bundle_b
   co_return replayed_response_or_problem(std::move(response), quotes);
 }
 
+/// The other side may have made a new proposal since the caller has read the offer.
+handler_result accept_offer(request_context& context) {
+  if (!context.expected_version)
+    co_return problem{code::version_required,
+                      "Send the `version` of the offer that you have seen as If-Match, such as "
+                      "\"v3\"."};
+  co_return co_await context.relay_to_path(offer::accept{});
+}
+
 // -- lists and counts -----------------------------------------------------------------------------
 
 bool covers_listing(const offer::view& shown, const listing_id& wanted) {
@@ -265,16 +274,19 @@ api_resource offer_routes() {
           api::query<offer::read>({.at = {get, "/v1/offers/{id}"},
                                    .summary = "Returns an offer.",
                                    .description = "Only its buyer and its seller can see it."}),
-          api::command<offer::accept>(
-              {.at = {post, "/v1/offers/{id}/accept"},
-               .open_to = circle::traders,
-               .summary = "Accepts the price that the other side has proposed.",
-               .description = "The items are reserved at this price until `expires_at`. If one "
-                              "is not available, none is reserved, and the offer stays pending.",
-               .problems = {code::invalid_transition, code::insufficient_stock, code::forbidden,
-                            code::idempotency_in_progress},
-               .example_values = R"({"status": "accepted"})",
-               .checks_standing = true}),
+          {.at = {post, "/v1/offers/{id}/accept"},
+           .open_to = circle::traders,
+           .summary = "Accepts the price that the other side has proposed.",
+           .description = "Send the offer's `ETag` as `If-Match`, so that you accept only the "
+                          "proposal that you have seen. "
+                          "The items are reserved at this price until `expires_at`. If one "
+                          "is not available, none is reserved, and the offer stays pending.",
+           .handler = accept_offer,
+           .responses = {json_response_spec<offer::view>()},
+           .problems = {code::invalid_transition, code::insufficient_stock, code::forbidden,
+                        code::idempotency_in_progress, code::version_required},
+           .example_values = R"({"status": "accepted"})",
+           .checks_standing = true},
           api::command<offer::counter, offer::counter_body>(
               {.at = {post, "/v1/offers/{id}/counter"},
                .open_to = circle::traders,

@@ -138,6 +138,9 @@ TEST_CASE("the first bid freezes the listing and its fees", "[auctions]") {
   auto stale = bid_of(10'000);
   stale.body.listing_version = static_cast<std::int64_t>(one.state().version_for_clients);
   one.when(bob, stale).then_a<bid_placed, auction_shown>();
+  auto unseen = stale;
+  ++*unseen.body.listing_version;
+  one.when(bob, unseen).refused(code::version_conflict);
   one.after(seller, rename).when(bob, stale).refused(code::version_conflict);
   one = contested();
   for (const auto& c :
@@ -171,7 +174,7 @@ TEST_CASE("a ban removes a person's bids and leaves time to answer", "[auctions]
   one.when(bidder::derive_id(dan), remove_bids{}).then();
 }
 
-TEST_CASE("an unpaid auction goes to the next bidder as if the winner had not bid", "[auctions]") {
+TEST_CASE("an unpaid auction goes to the next bidder at their own maximum", "[auctions]") {
   auto one = ended(contested());
   CHECK((one.state().available() == 0 && !is_searchable(one) && !seen_by(cat, one).offer_id));
   one.when(seller, offer_to_next{}).refused(code::invalid_transition);
@@ -180,7 +183,7 @@ TEST_CASE("an unpaid auction goes to the next bidder as if the winner had not bi
   CHECK(seen_by(bob, listing_case{one}.after(seller, listing::resume{})).bids == 0);
   CHECK(seen_by(cat, one.after(seller, offer_to_next{})).offer_id);
   one.after(offer_of(one), listing::convert{offer::awarded_round});
-  CHECK((one.state().phase == phase::sold_out && one.state().last_sale->price.amount == 12'250));
+  CHECK((one.state().phase == phase::sold_out && one.state().last_sale->price.amount == 15'000));
   CHECK(one.after(nth<order_id>(1), listing::restock{1}).state().phase == phase::paused);
 }
 

@@ -103,7 +103,7 @@ def test_neither_seller_nor_buyers_get_around_a_bid(seller, buyer, rival, item):
     bid(buyer, item, 2000)
     path = f"/v1/listings/{item['id']}"
     at_once = {"listing_id": item["id"], "quantity": 1,
-               "complete": {"payment_method": "pm_card_visa"}}
+               "complete": {"payment_method": "pm_card_visa", "expected_total": euros(1100)}}
     for response in (seller.api.patch(path, {"title": "Only its bell"}),
                      seller.api.post(f"{path}/pause"), seller.api.post(f"{path}/close"),
                      seller.api.delete(path), seller.api.delete(auction_path(item)),
@@ -134,7 +134,7 @@ def test_the_next_bidder_buys_an_unpaid_item(clock, seller, buyer, rival, item):
     clock.advance(SHORT_S)
     wait_for_auction(seller, item, status="unpaid", next_price=euros(1000))
     seller.api.post(f"{auction_path(item)}/offer-to-next").expect(200)
-    assert pay_for(buyer, item) == euros(1100)
+    assert pay_for(buyer, item) == euros(2200)
 
 
 def test_an_item_below_its_reserve_runs_again_and_is_bought_at_once(clock, seller, buyer, rival):

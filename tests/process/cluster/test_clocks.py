@@ -113,7 +113,7 @@ def test_an_outage_extends_the_deadlines_of_people(days, start_node):
             clock.advance(days * DAY)
             node.start()
             assert days_left() == before and "outage_recorded" in node.log_text()
-        seller.api.post(f"/v1/offers/{offer['id']}/accept").expect(200)
+        seller.accept(offer)
 
         clock.advance(30 * DAY)
         seller.api = seller.log_in()[1]

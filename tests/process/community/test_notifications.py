@@ -165,7 +165,7 @@ def test_each_side_of_an_offer_reads_its_own_sum(start_node):
                                     {"amount": euros(4000)}).expect(201)
     [made] = mails(seller, 1)
     assert made["subject"].startswith("€40.00 offered") and "you get €36.00." in made["text"]
-    seller.api.post(f"/v1/offers/{offer['id']}/accept").expect(200)
+    seller.accept(offer)
     [accepted] = mails(buyer, 1)
     assert "agreed on €48.00." in accepted["text"] and "you get" not in accepted["text"]
 

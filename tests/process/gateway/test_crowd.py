@@ -29,8 +29,9 @@ def test_the_rate_limit_of_stripe_refuses_new_purchases_and_nothing_else():
 
         def keep_buying(number):
             api = Client(node.http, tokens[number % BUYERS])
-            body = {"listing_id": listings[number % len(listings)], "quantity": 1,
-                    "complete": {"payment_method": CARD}}
+            body = {"listing_id": listings[number // BUYERS], "quantity": 1,
+                    "complete": {"payment_method": CARD,
+                                 "expected_total": {"amount": 4500, "currency": "EUR"}}}
             while not has_ended.is_set():
                 responses.append(response := api.post("/v1/checkouts", body, key=fresh_key()))
                 has_ended.wait(1 if response.status == 503 else 0)

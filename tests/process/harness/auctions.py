@@ -19,7 +19,11 @@ def start_auction(seller: Person, starting_price: int = 1000, **terms: object) -
 
 
 def try_to_bid(bidder: Person, listing: dict, maximum: int, **more: object) -> Response:
-    return bidder.api.post(f"/v1/listings/{listing['id']}/bids", {"maximum": euros(maximum)} | more)
+    """The bidder has just read the listing, unless `more` has another `listing_version`."""
+    path = f"/v1/listings/{listing['id']}"
+    seen = bidder.api.get(path).json.get("version", 0)
+    return bidder.api.post(f"{path}/bids",
+                           {"maximum": euros(maximum), "listing_version": seen} | more)
 
 
 def bid(bidder: Person, listing: dict, maximum: int) -> dict:

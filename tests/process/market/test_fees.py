@@ -69,7 +69,7 @@ def test_a_purchase_costs_what_was_shown_although_the_rules_change(node, market,
     [problem] = buyer.get_cart(cart)["problems"]
     assert (problem["code"], problem["meta"]["new_buyer_price"]) == ("price_changed", euros(5400))
 
-    accepted = seller.api.post(f"/v1/offers/{offer['id']}/accept").expect(200)
+    accepted = seller.accept(offer)
     agreed = buyer.api.post_with_key("/v1/checkouts", {"offer_id": offer["id"]}).expect(201)
     order = read_order(seller, buyer.pay(agreed))
     assert order["totals"]["total"] == offer["buyer_price"]

@@ -35,13 +35,13 @@ def test_an_offer_ends_when_its_buyer_is_gone(moderator, seller, buyer, how):
     else:
         restrict(moderator, buyer, how)
     wait_for(lambda: seller.api.get(offer).expect(200)["status"], "withdrawn")
-    assert seller.api.post(f"{offer}/accept").status == 409
+    assert seller.try_to_accept(offer).status == 409
     assert seller.get_listing(listing)["available"] == 1
 
 
 def test_an_accepted_offer_of_a_banned_seller_cannot_be_bought(moderator, seller, buyer):
     offer = make_offer(buyer, seller.sell())
-    accepted = seller.api.post(f"{offer}/accept").expect(200)
+    accepted = seller.try_to_accept(offer).expect(200)
     restrict(moderator, seller)
     wait_for(lambda: buyer.api.get(offer).expect(200)["status"], "withdrawn")
     assert buyer.api.post_with_key("/v1/checkouts", {"offer_id": accepted["id"]}).status == 409

@@ -13,8 +13,8 @@ from trade.test_purchase_killed import survives
 HOME = {"name": "Ada", "line1": "Quay 5", "postal_code": "24103", "city": "Kiel", "country": "DE"}
 
 
-def wish(listing, method=CARD, total=None, **more):
-    complete = {"payment_method": method, "expected_total": total and euros(total)}
+def wish(listing, method=CARD, total=4500, **more):
+    complete = {"payment_method": method, "expected_total": euros(total)}
     return {"listing_id": listing["id"], "quantity": 1, "complete": complete} | more
 
 
@@ -29,7 +29,8 @@ def test_one_request_buys_with_an_address_a_delivery_and_a_coupon(market, seller
                                             {"method": "express", "price": euros(990)}])
     delivery = {"address": HOME, "shipments": [{"seller_id": seller.id, "method": "express"}]}
 
-    assert buy(buyer, wish(listing)).expect(422)["errors"][0]["pointer"] == "/address"
+    assert buy(buyer, wish(listing, total=4540, coupon_codes=["ONCE"])).expect(422)["errors"][0][
+        "pointer"] == "/address"
     changed = buy(buyer, wish(listing, total=4990, **delivery)).expect(409)
     assert (changed["code"], changed["meta"]["new"]) == ("price_changed", euros(5490))
     assert buyer.api.get_all("/v1/checkouts") == []
@@ -87,7 +88,7 @@ def test_a_retry_waits_for_the_first_attempt_although_its_coupon_has_ended():
         market = Market(node.http, node.admin)
         seller, buyer = market.seller(), market.person()
         listing, key = seller.sell(), fresh_key()
-        body = wish(listing, SILENT_CARD, coupon_codes=["SOON"])
+        body = wish(listing, SILENT_CARD, 4455, coupon_codes=["SOON"])
         seller.api.post("/v1/me/seller/coupons", {"code": "SOON", "percent_off": 1}).expect(201)
         other_device = buyer.log_in()[1]
         pool.submit(other_device.post, "/v1/checkouts", body, key=key)
@@ -110,7 +111,8 @@ class CartPurchase:
         self.buyer, self.key = market.person(), fresh_key()
         cart = self.buyer.cart()
         self.buyer.add_to_cart(cart, seller.sell())
-        self.body = {"cart_id": cart["id"], "complete": {"payment_method": CARD}}
+        self.body = {"cart_id": cart["id"],
+                     "complete": {"payment_method": CARD, "expected_total": euros(4500)}}
 
     def send(self):
         def attempt():

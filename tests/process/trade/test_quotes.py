@@ -100,7 +100,7 @@ def test_the_seller_changes_the_parcel_by_a_counter_offer(market, seller, buyer,
     counter(seller, parcel_size="large").expect(200)
     counter(buyer, parcel_size="small").expect_problem(422, "validation_failed")
     counter(buyer).expect(200)
-    seller.api.post(f"{path}/accept").expect(200)
+    seller.try_to_accept(path).expect(200)
     totals = buyer.api.get(f"{path}/quote?country=FR").expect(200)["totals"]
     assert totals["total"] == euros(5600 + 280 + 3290)
     paid = pay(buyer, PARIS, offer_id=offer)

@@ -174,7 +174,7 @@ def test_notices_about_an_offer_name_the_quantity_and_the_sum(seller, buyer):
     listing = seller.sell(price=euros(10_000), quantity=7)
     offer = buyer.api.post_with_key(f"/v1/listings/{listing['id']}/offers",
                                     {"amount": euros(8000), "quantity": 7}).expect(201)
-    seller.api.post(f"/v1/offers/{offer['id']}/accept").expect(200)
+    seller.accept(offer)
     text = mail_with(buyer, "Offer accepted")
     assert "€560.00" in text and "7 pieces at €80.00" in text
     assert "7 pieces at €80.00" in mail_with(seller, "€560.00 offered")

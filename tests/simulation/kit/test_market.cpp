@@ -62,6 +62,11 @@ route_response market_client::remove(const std::string& path) {
   return call(http_method::del, path, {});
 }
 
+market_client& market_client::having_seen(std::uint64_t version) {
+  seen_version_ = version;
+  return *this;
+}
+
 route_response market_client::call(http_method method, const std::string& path, const json& body) {
   auto response = finish(start(method, path, body));
   // A route that ignores the key refuses a step which an earlier attempt has made already.
@@ -95,6 +100,8 @@ std::shared_ptr<const route_response> market_client::start(http_method method,
   request.request_id = "req_" + std::to_string(++market_->keys_);
   request.fields = {{"idempotency-key", request.request_id}};
   if (!token_.empty()) request.fields.emplace_back("authorization", "Bearer " + token_);
+  if (const auto seen = std::exchange(seen_version_, {}))
+    request.fields.emplace_back("if-match", "\"v" + std::to_string(*seen) + '"');
   if (!body.is_null()) {
     request.body = body.dump();
     request.fields.emplace_back("content-type", "application/json");

@@ -53,6 +53,8 @@ class market_client {
                      const nlohmann::json& body = nlohmann::json::object());
   route_response patch(const std::string& path, const nlohmann::json& body);
   route_response remove(const std::string& path);
+  /// Makes the next request send this version as If-Match.
+  market_client& having_seen(std::uint64_t version);
 
   /// A request in two steps, for races and refusals. `finish` accepts any final status.
   std::shared_ptr<const route_response> start(http_method method, const std::string& path,
@@ -71,6 +73,7 @@ class market_client {
   nlohmann::json credentials_;
   std::string token_;
   instant signed_in_at_;
+  std::optional<std::uint64_t> seen_version_;
 };
 
 /// A base class, so that the settings outlive the cluster.

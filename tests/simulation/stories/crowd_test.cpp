@@ -14,7 +14,9 @@ using nlohmann::json;
 class buying_crowd {
  public:
   explicit buying_crowd(test_market& market) : market_(market), shop_(market) {
-    for (auto& id : listings_) id = shop_.sell({{"quantity", stock}});
+    set_safeguards(market, {{"unpaid_pieces", 100'000}});  // each buyer pays for many at once
+    for (int n = 0; auto& id : listings_)
+      id = shop_.sell({{"title", "Bicycle " + std::to_string(++n)}, {"quantity", stock}});
     for (std::size_t i = 0; i < tokens_.size(); ++i) {
       const auto name = "person" + std::to_string(i);
       tokens_[i] = shop_.admin
@@ -64,7 +66,9 @@ class buying_crowd {
     auto request = request_of(number % tokens_.size(), http_method::post);
     request.body = json{{"listing_id", listings_[number % listings_.size()]},
                         {"quantity", 1},
-                        {"complete", {{"payment_method", "pm_card_visa"}}}}
+                        {"complete",
+                         {{"payment_method", "pm_card_visa"},
+                          {"expected_total", {{"amount", 4000}, {"currency", "EUR"}}}}}}
                        .dump();
     request.fields.emplace_back("idempotency-key", "purchase-" + std::to_string(number));
     request.fields.emplace_back("content-type", "application/json");
@@ -98,7 +102,8 @@ class buying_crowd {
 
   test_market& market_;
   small_shop shop_;
-  std::array<std::string, 7> listings_;
+  /// No two purchases have the same buyer and listing, because the second would be refused.
+  std::array<std::string, 51> listings_;
   std::array<std::string, 40> tokens_;
   std::size_t begun_ = 0;
 };

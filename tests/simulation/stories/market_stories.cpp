@@ -110,11 +110,16 @@ void second_tab(small_shop& s) {
   expect_status(s.buyer, order, "cancelled");
 }
 
+void accept_offer(market_client& party, const std::string& id) {
+  const auto seen = party.get("/v1/offers/" + id).body["version"].get<std::uint64_t>();
+  party.having_seen(seen).post("/v1/offers/" + id + "/accept");
+}
+
 void offer(small_shop& s) {
   const auto offers = "/v1/listings/" + s.listing + "/offers";
   s.buyer.post(offers, {{"amount", euro_cents(2800)}});
   const auto id = s.buyer.post(offers, {{"amount", euro_cents(3000)}}).id();
-  s.seller.post("/v1/offers/" + id + "/accept");
+  accept_offer(s.seller, id);
   const auto abandoned = s.check_out({{"offer_id", id}});
   s.buyer.post(abandoned + "/reserve");
   s.buyer.remove(abandoned);
@@ -127,7 +132,7 @@ void bundle(small_shop& s) {
                                            {"amount", euro_cents(6000)}})
                       .id();
   s.seller.post("/v1/offers/" + id + "/counter", {{"amount", euro_cents(7000)}});
-  s.buyer.post("/v1/offers/" + id + "/accept");
+  accept_offer(s.buyer, id);
   s.pay(s.check_out({{"offer_id", id}}));
   s.seller.get("/v1/me/seller/balance").expect("/balances/0/pending", euro_cents(6300));
 }
@@ -140,8 +145,9 @@ std::string outbid_buyer(small_shop& s, market_client& rival) {
   s.admin.put("/admin/market", settings);
   auto path = "/v1/listings/" + s.sell({{"quantity", 1}});
   s.seller.put(path + "/auction", {{"duration_s", 900}});
-  s.buyer.post(path + "/bids", {{"maximum", euro_cents(5000)}});
-  rival.post(path + "/bids", {{"maximum", euro_cents(6000)}});
+  const auto seen = s.buyer.get(path).body["version"].get<std::uint64_t>();
+  s.buyer.post(path + "/bids", {{"maximum", euro_cents(5000)}, {"listing_version", seen}});
+  rival.post(path + "/bids", {{"maximum", euro_cents(6000)}, {"listing_version", seen}});
   s.seller.get(path).expect("/price", euro_cents(5100)).expect("/auction/bids", 2);
   return path;
 }
@@ -155,7 +161,7 @@ void unpaid_auction(small_shop& s) {
   s.seller.post(path + "/offer-to-next");
   s.pay(s.check_out({{"offer_id", s.buyer.get(path).at("/offer_id")}}));
   s.buyer.get("/v1/me/bids").expect("/data/0/status", "sold");
-  s.seller.get("/v1/me/seller/balance").expect("/balances/0/pending", euro_cents(3600));
+  s.seller.get("/v1/me/seller/balance").expect("/balances/0/pending", euro_cents(4500));
 }
 
 void banned_bidder(small_shop& s) {

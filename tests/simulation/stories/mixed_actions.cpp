@@ -88,7 +88,8 @@ void mixed_market::pay_agreed_price(known_entity& offer) {
     return;
   }
   // The buyer can go on as soon as they have ended their other checkouts.
-  const bool may_wait = is_any_of(response["code"], {"too_much_reserved", "rate_limited"});
+  const bool may_wait = is_any_of(response["code"], {"too_much_reserved", "rate_limited"}) ||
+                        json_at(response, "/meta/reason") == "other_checkout";
   const bool is_unpayable = json_at(response, "/meta/reason") == "currency_not_allowed";
   require(may_wait || is_unpayable, "an agreed price can be paid: " + response.value("code", ""),
           response);
@@ -117,7 +118,8 @@ mixed_market::route_call mixed_market::call_on_listing(const known_entity& on,
   if (action == "drop_auction") return {item + "/auction", {}, http_method::del};
   if (action == "place_bid")
     return {item + "/bids",
-            {{"maximum", euro_cents_above(shown["minimum_bid"], random_.between(0, 3000))}}};
+            {{"maximum", euro_cents_above(shown["minimum_bid"], random_.between(0, 3000))},
+             {"listing_version", read(on.seller->client, item).value("version", 0)}}};
   if (action == "lower_maximum") return {item + "/bids/lower", {{"maximum", shown["price"]}}};
   if (action == "buy_now")
     return {item + "/auction/buy-now", {{"expected_price", shown["buy_now_price"]}}};
@@ -138,6 +140,8 @@ mixed_market::route_call mixed_market::call_on_deal(const known_entity& on, cons
     if (action == "complete") call.body["payment_method"] = "pm_card_visa";
     return call;
   }
+  if (on.kind == "offer" && action == "accept")
+    call.seen_version = shown["version"].get<std::uint64_t>();
   if (action == "confirm")
     return {"/v1/payments/" + shown["payment_id"].get<std::string>() + "/confirm"};
   if (action == "refund") return {"/v1/refunds", {{"order_id", shown["id"]}}};
@@ -176,6 +180,7 @@ bool mixed_market::is_explained(const json& refusal, const participant& who,
     return true;
   if (code == "user_blocked") return on.seller->blocked.contains(who.client.id);
   if (code == "delivery_unavailable") return who.address["country"] != "DE";
+  if (json_at(refusal, "/meta/reason") == "other_checkout") return on.kind == "checkout";
   if (json_at(refusal, "/meta/reason") == "unpaid_win") return who.unpaid_wins.contains(on.listing);
   return refusal["status"] == 402 ||
          is_any_of(code, {"credit_exhausted", "too_much_reserved", "rate_limited"});

@@ -150,7 +150,19 @@ json mixed_market::check_out(participant& buyer, const known_entity& from, json 
   body["address"] = buyer.address;
   if (!body.contains("complete") && !one_in(6))
     body["complete"] = {{"payment_method", one_in(6) ? "pm_sandbox_debit" : "pm_card_visa"}};
-  const auto response = send(buyer.client, {"/v1/checkouts", body});
+  // The buyer learns the total from a refusal, and then confirms it.
+  const bool pays = json_at(body, "/complete").is_object();
+  if (pays) body["complete"]["expected_total"] = euro_cents(0);
+  auto response = send(buyer.client, {"/v1/checkouts", body});
+  if (pays && json_at(response, "/code") == "price_changed") {
+    body["complete"]["expected_total"] = json_at(response, "/meta/new");
+    response = send(buyer.client, {"/v1/checkouts", body});
+  }
+  if (json_at(response, "/meta/reason") == "other_checkout") {
+    const auto named = "/v1/checkouts/" + response["meta"]["checkout_id"].get<std::string>();
+    require(!read(buyer.client, named).is_null(), "a refusal names the buyer's checkout", response);
+    return response;
+  }
   const auto id = json_at(response, is_refusal(response) ? "/meta/checkout_id" : "/id");
   if (id.is_null()) return response;
   const bool is_started = !is_refusal(response) || response["code"] == "payment_pending";
@@ -243,6 +255,7 @@ void mixed_market::repeat_trick() {
 
 json mixed_market::send(market_client& client, const route_call& call) {
   const auto body = call.method == http_method::del ? json{} : call.body;
+  if (call.seen_version) client.having_seen(*call.seen_version);
   const auto response = client.finish(client.start(call.method, call.path, body));
   const auto sender =
       std::ranges::find(people_, client.id, [](const participant& one) { return one.client.id; });

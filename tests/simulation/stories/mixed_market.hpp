@@ -59,6 +59,7 @@ class mixed_market {
     std::string path;
     json body = json::object();
     http_method method = http_method::post;
+    std::optional<std::uint64_t> seen_version = {};  ///< sent as If-Match
   };
 
   // -- mixed_market.cpp: steps that begin something, and helpers ----------------------------------

@@ -73,7 +73,9 @@ struct live_market : test_market {
 json purchase_at_once(const std::string& listing) {
   return {{"listing_id", listing},
           {"quantity", 1},
-          {"complete", {{"payment_method", "pm_card_visa"}}}};
+          {"complete",
+           {{"payment_method", "pm_card_visa"},
+            {"expected_total", {{"amount", 4000}, {"currency", "EUR"}}}}}};
 }
 
 /// The messages that the busiest node sends for 300 actions of each kind.

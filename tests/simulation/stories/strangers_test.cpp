@@ -184,7 +184,9 @@ class crowded_market {
       plan(honest_[n], "/v1/checkouts",
            {{"listing_id", listing_of(n + waves_)},
             {"quantity", 1},
-            {"complete", {{"payment_method", "pm_card_visa"}}}},
+            {"complete",
+             {{"payment_method", "pm_card_visa"},
+              {"expected_total", {{"amount", 4000}, {"currency", "EUR"}}}}}},
            [](const route_response& got) { got.expect("/status", "completed"); });
     auto wave = std::exchange(planned_, {});
     random_.shuffle(wave);

@@ -11,12 +11,14 @@ from harness.story import PASSWORD
 class Person(Client):
     """Any thread may send requests as this person. Each command has an idempotency key."""
 
-    def __init__(self, balancer, records, number):
+    def __init__(self, balancer, providers, records, number):
         self.balancer, self.records, self.address, self.token = balancer, records, "any node", None
         self.name, self.email = f"Person {number}", f"person{number}@example.org"
         self.forwarded_for = f"198.51.100.{number}"
         self.session_lock, self.cart_lock = threading.Lock(), threading.Lock()
+        asked = self.post("/v1/auth/otp", {"purpose": "sign_up", "email": self.email}).expect(202)
         self.use_session(post_with_work(self, "/v1/auth/signup", {
+            "otp_id": asked["otp_id"], "code": providers.code_for(self.email),
             "email": self.email, "password": PASSWORD, "display_name": self.name}).expect(201))
 
     @property
@@ -62,15 +64,10 @@ class Person(Client):
         self.log_in()
         return self.attempt("deletion", "/v1/me", method="DELETE") is not None
 
-    def verify_email(self, providers):
-        asked = self.post("/v1/auth/otp", {"purpose": "verify_email"}).expect(202)
-        entry = {"otp_id": asked["otp_id"], "code": providers.code_for(self.email)}
-        self.post("/v1/auth/otp/verify", entry).expect(200)
-
-    def attempt(self, feature, path, body=None, method="POST"):
+    def attempt(self, feature, path, body=None, method="POST", **more):
         """Sends a command that the market's rules may refuse, as when a deadline has just passed.
         Returns the body of the response, or None after a refusal."""
-        response = self.call(method, path, body or ({} if method == "POST" else None))
+        response = self.call(method, path, body or ({} if method == "POST" else None), **more)
         if response.status < 300:
             self.records.successes[feature] += 1
             return response.json if response.body else {}

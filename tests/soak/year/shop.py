@@ -8,7 +8,8 @@ from harness import pictures
 from harness.fake_stripe.steps import ACCOUNT
 from harness.parcels import RECIPIENT, SENDER
 from harness.sellers import BUSINESS
-from harness.story import CARD, CARD_WITH_SECOND_STEP, DECLINED_CARD, bicycle, euros
+from harness.story import (CARD, CARD_WITH_SECOND_STEP, DECLINED_CARD, bicycle, buy_at_any_total,
+                           euros)
 
 from .people import Person
 from .records import Purchase, Stock
@@ -40,9 +41,7 @@ class Shop:
             self.take_a_vacation, self.change_banks, self.serve_a_guest])
 
     def new_person(self):
-        person = Person(self.balancer, self.records, next(self.people_numbers))
-        person.verify_email(self.providers)
-        return person
+        return Person(self.balancer, self.providers, self.records, next(self.people_numbers))
 
     def sign_up(self):
         self.buyers = [self.new_person() for _ in range(BUYERS)]
@@ -103,9 +102,9 @@ class Shop:
     def start_auction(self, seller):
         draft = self.draft(seller, 1, SHIPPING[1])
         seller.put(f"/v1/listings/{draft['id']}/auction", {"duration_s": AUCTION_S}).expect(200)
-        if self.publish(seller, draft):
+        if listing := self.publish(seller, draft):
             for buyer in self.random.sample(self.buyers, 2):
-                self.bid(buyer, draft)
+                self.bid(buyer, listing)
 
     def buy_an_extra(self, seller):
         if listing := self.publish(seller, self.draft(seller, 3, SHIPPING[1])):
@@ -148,7 +147,7 @@ class Shop:
         """Guests buy once, and delete their accounts when their orders have ended."""
         self.guests = {one: at for one, at in self.guests.items()
                        if not self.records.may_be_lost(at) and not one.delete_account()}
-        guest = Person(self.balancer, self.records, next(self.people_numbers))
+        guest = self.new_person()
         if listing := self.publish(seller, self.draft(seller, 1, SHIPPING[1])):
             self.buy_at_once(guest, listing)
         self.guests[guest] = self.clock.now()
@@ -170,16 +169,22 @@ class Shop:
         self.records.purchases.append(purchase)
         return purchase
 
+    def read_total(self, buyer, goods):
+        """Returns the total that the shop shows, or None if the goods are no longer for sale."""
+        path = (f"/v1/offers/{goods['offer_id']}/quote?" if "offer_id" in goods
+                else f"/v1/quote?listing_id={goods['listing_id']}&quantity={goods['quantity']}&")
+        quote = buyer.attempt("quote", f"{path}country={RECIPIENT['country']}", method="GET")
+        return quote and quote["totals"]["total"]
+
     def pay(self, buyer, feature, goods, method="card", card=CARD):
         """Buys in one request, or pays for the checkout whose id is `goods`. Returns the id of the
         checkout if the market has asked for more, such as another card."""
         purchase = self.begin_purchase(method, card)
-        payment = {"payment_method": purchase.token}
         if isinstance(goods, str):
-            response = buyer.post(f"/v1/checkouts/{goods}/complete", payment)
+            response = buyer.post(f"/v1/checkouts/{goods}/complete",
+                                  {"payment_method": purchase.token})
         else:
-            response = buyer.post("/v1/checkouts",
-                                  goods | {"address": RECIPIENT, "complete": payment})
+            response = buy_at_any_total(buyer.post, goods | {"address": RECIPIENT}, purchase.token)
         if response.status < 300:
             assert response.json["status"] == "completed", response
             purchase.total = response.json["totals"]["total"]["amount"]
@@ -187,9 +192,12 @@ class Shop:
             return None
         assert response.status not in (400, 422), response
         problem = response.json
-        purchase.is_refused = problem["code"] not in ("payment_action_required", "payment_pending")
+        meta = problem.get("meta") or {}
+        is_repetition = meta.get("reason") == "other_checkout"
+        purchase.is_refused = is_repetition or problem["code"] not in (
+            "payment_action_required", "payment_pending")
         self.records.refusals[f"{feature}: {problem['code']}"] += 1
-        return (problem.get("meta") or {}).get("checkout_id")
+        return None if is_repetition else meta.get("checkout_id")
 
     def buy_at_once(self, buyer, listing, _=None):
         self.pay(buyer, "purchase", {"listing_id": listing["id"], "quantity": 1})
@@ -231,7 +239,8 @@ class Shop:
         amount = euros(listing["price"]["amount"] - 100)
         offer = buyer.attempt("offer", f"/v1/listings/{listing['id']}/offers", {"amount": amount})
         [seller] = [one for one in self.sellers if one.id == listing["seller_id"]]
-        if offer and seller.attempt("offer", f"/v1/offers/{offer['id']}/accept"):
+        if offer and seller.attempt("offer", f"/v1/offers/{offer['id']}/accept",
+                                    if_match=f'"v{offer["version"]}"'):
             self.pay(buyer, "purchase at an agreed price", {"offer_id": offer["id"]})
 
     def buy_from_an_ad(self, buyer, *_):
@@ -248,7 +257,9 @@ class Shop:
 
     def bid(self, buyer, listing):
         maximum = euros(listing["price"]["amount"] + 100 * self.random.randint(1, 9))
-        buyer.attempt("bid", f"/v1/listings/{listing['id']}/bids", {"maximum": maximum})
+        path = f"/v1/listings/{listing['id']}"
+        seen = buyer.get(path).json.get("version", 0)
+        buyer.attempt("bid", f"{path}/bids", {"maximum": maximum, "listing_version": seen})
         self.bidders += [(buyer, self.clock.now() + AUCTION_S * times - 3600) for times in (1, 2)]
 
     def take_bidders(self):

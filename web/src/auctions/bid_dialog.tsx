@@ -146,6 +146,7 @@ export function BidDialog(props: DialogProps) {
       if (error.code === 'price_changed') return setSetback(t.tooLow);
       if (error.code === 'delivery_unavailable') return setSetback(t.notDelivered);
       if (error.meta.reason === 'unpaid_win') return setSetback(t.unpaidWin);
+      if (error.meta.reason === 'edit_in_review') throw error;
       if (error.status !== 412 && error.code !== 'invalid_transition') throw error;
       notify(error.status === 412 ? t.edited : t.tooLate);
     }

@@ -92,7 +92,8 @@ TEST_CASE_METHOD(market_with_sales, "a sale by offer counts with the agreed pric
     const std::string offer =
         call(berta, "POST", "/v1/listings/" + list(10'000) + "/offers", {{"amount", amount}})
             .body["id"];
-    REQUIRE(call(anna, "POST", "/v1/offers/" + offer + "/accept").status == 200);
+    const request_parts as_seen{.token = anna.token, .fields = {{"if-match", R"("v1")"}}};
+    REQUIRE(api.call("POST", "/v1/offers/" + offer + "/accept", as_seen).status == 200);
     pay({{"offer_id", offer}});
   }
   CHECK(prices()["quartiles"]["median"]["amount"] == 8000);

@@ -54,6 +54,11 @@ struct shop : gateway_fixture {
     return at("offers",
               post(who, at("listings", listing) + "/offers", {{"amount", cents(amount)}}));
   }
+  json accept(const account& who, const std::string& offer) {
+    const auto seen = "\"v" + get(who, offer).at("version").dump() + '"';
+    return call("POST", offer + "/accept", {.token = who.token, .fields = {{"if-match", seen}}})
+        .body;
+  }
   void wait(milliseconds time) {
     clock.at = clock.at + time;
     market.fire_timers();
@@ -161,9 +166,10 @@ TEST_CASE_METHOD(shop, "coupons and one shipment per seller make up the orders",
 
 TEST_CASE_METHOD(shop, "a purchase in one request is refused only if it is known to be new",
                  "[buying]") {
-  const json wanted{{"listing_id", bike["id"]},
-                    {"quantity", 1},
-                    {"complete", {{"payment_method", "pm_card_visa"}}}};
+  const json wanted{
+      {"listing_id", bike["id"]},
+      {"quantity", 1},
+      {"complete", {{"payment_method", "pm_card_visa"}, {"expected_total", cents(4000)}}}};
   const auto buy = [&] {
     return call("POST", "/v1/checkouts", {.token = berta.token, .key = "once", .body = wanted});
   };
@@ -221,8 +227,8 @@ TEST_CASE_METHOD(shop, "an accepted offer keeps its price and its stock for a da
   CHECK(get(berta, replaced)["status"] == "superseded");
   CHECK(get(berta, "/v1/offers?role=buyer")["data"].size() == 2);
   post(anna, offer + "/counter", {{"amount", cents(3500)}});
-  const json wanted{{"offer_id", post(berta, offer + "/accept")["id"]}};
-  CHECK(post(anna, rival + "/accept")["code"] == "insufficient_stock");
+  const json wanted{{"offer_id", accept(berta, offer)["id"]}};
+  CHECK(accept(anna, rival)["code"] == "insufficient_stock");
   CHECK(post(carl, "/v1/checkouts", wanted)["code"] == "not_found");
   patch(anna, at("listings", bike), {{"price", cents(9000)}});
   post(berta, check_out(berta, wanted) + "/reserve");
@@ -238,7 +244,7 @@ TEST_CASE_METHOD(shop, "an accepted offer keeps its price and its stock for a da
   SECTION("not paid") {
     wait(1h);
     CHECK(pay(berta, checkout)["code"] == "reservation_expired");
-    CHECK(post(anna, rival + "/accept")["status"] == "accepted");
+    CHECK(accept(anna, rival)["status"] == "accepted");
   }
 }
 
@@ -258,11 +264,11 @@ TEST_CASE_METHOD(shop, "a bundle is reserved whole or not at all, and bought", "
 
   const auto rival = check_out(carl, {{"listing_id", bike["id"]}, {"quantity", 1}});
   post(carl, rival + "/reserve");
-  CHECK(post(anna, offer + "/accept")["meta"]["listing_id"] == bike["id"]);
+  CHECK(accept(anna, offer)["meta"]["listing_id"] == bike["id"]);
   CHECK(get(carl, at("listings", lamps))["available"] == 9);
   call("DELETE", rival, {.token = carl.token});
   post(anna, offer + "/counter", {{"amount", cents(4001)}});
-  CHECK(post(berta, offer + "/accept")["status"] == "accepted");
+  CHECK(accept(berta, offer)["status"] == "accepted");
   auto paid = pay(berta, check_out(berta, {{"offer_id", made["id"]}}));
   CHECK(paid["lines"][0]["unit_price"] == cents(800));
   CHECK(paid["lines"][1]["unit_price"] == cents(3201));
