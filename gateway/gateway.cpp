@@ -84,14 +84,22 @@ struct repeat_timer {
   bool stopped = false;
 };
 
+/// Work that returns a bool ends its repetitions by returning true.
+template <class Outcome>
 task<void> repeat_until_stopped(loop_state& loop, std::shared_ptr<repeat_timer> pause,
-                                milliseconds interval, task<void> (*work)(loop_state&)) {
+                                milliseconds interval, task<Outcome> (*work)(loop_state&)) {
   boost::system::error_code ignored;  // stop() cancels the timer
   while (!pause->stopped) {
     pause->timer.expires_after(interval);
     co_await pause->timer.async_wait(
         boost::asio::redirect_error(boost::asio::use_awaitable_t<loop_executor>{}, ignored));
-    if (!pause->stopped) co_await work(loop);
+    if (pause->stopped) break;
+    if constexpr (std::is_void_v<Outcome>) {
+      co_await work(loop);
+    } else {
+      const bool is_done = co_await work(loop);
+      if (is_done) break;
+    }
   }
 }
 
@@ -182,6 +190,7 @@ void gateway::start() {
     repeat(*loop, milliseconds{shared.options.session_recheck_ms}, recheck_all_live_sessions);
   }
   repeat(shared.first_loop(), missed_searches_store_interval, store_missed_searches);
+  repeat(shared.first_loop(), std::chrono::seconds{1}, enforce_open_warnings);
   repeat(shared.first_loop(),
          std::min(books_watch_interval, *shared.options.set->payments_comparison_interval_ms),
          watch_books);

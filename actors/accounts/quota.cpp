@@ -55,9 +55,14 @@ result<decision<event>> handle(const state& s, const take& rule, const context& 
 
 constexpr milliseconds strike_window = std::chrono::hours{6};
 constexpr milliseconds pause_per_strike = std::chrono::minutes{15};
+constexpr milliseconds pause_for_open_payments = std::chrono::seconds{2};
 
 std::span<const leased> leases_of(const state& s) {
   return s.leases ? std::span{*s.leases} : std::span<const leased>{};
+}
+
+std::span<const purchase_stop> stops_of(const state& s) {
+  return s.stops ? std::span{*s.stops} : std::span<const purchase_stop>{};
 }
 
 purchase_counts counts_of(const state& s) { return s.counts.value_or(purchase_counts{}); }
@@ -87,17 +92,30 @@ payment_limits payment_limits_of(const state& s, instant now) {
   const auto limits = s.chargebacks.value_or(chargeback_limits{});
   if (now < limits.no_debit_until) found.no_debit_until = limits.no_debit_until;
   if (now < limits.no_purchase_until) found.no_purchase_until = limits.no_purchase_until;
+  for (const auto& one : stops_of(s)) {
+    if (one.is_lifted || one.until <= now) continue;
+    if (!found.warned_payment_ids) found.warned_payment_ids.emplace();
+    found.warned_payment_ids->push_back(one.payment);
+  }
   return found;
 }
 
 /// The use of a quota, with the lease that the caller asks for.
 struct lease_totals {
   std::int64_t pieces;
-  std::int64_t declines;  ///< with the payments of other checkouts that may still be declined
+  std::int64_t declines;
+  std::int64_t open_payments = 0;  ///< of other checkouts; each may still be declined
   std::size_t others = 0;
   std::optional<checkout_id> rival = {};
+  std::optional<lease_ref> payer = {};  ///< see `lease_answer::payer`
   std::int64_t payable = 0;  ///< the amounts that others may pay without a further request
 };
+
+bool has_yielded(const take_lease& c, const checkout_id& by, std::uint32_t number) {
+  return c.yielded && std::ranges::any_of(*c.yielded, [&](const lease_ref& one) {
+           return one.by == by && one.number == number;
+         });
+}
 
 lease_totals sum_leases(const state& s, const take_lease& c, const context& ctx) {
   lease_totals sum{.pieces = c.terms.pieces,
@@ -105,26 +123,51 @@ lease_totals sum_leases(const state& s, const take_lease& c, const context& ctx)
   for (const auto& [by, terms, may_pay] : leases_of(s)) {
     if (by == ctx.caller || terms.until <= ctx.now) continue;
     ++sum.others;
-    sum.declines += terms.declines + (may_pay ? 1 : 0);
+    const bool can_pay = may_pay && !has_yielded(c, by, terms.number);
+    sum.declines += terms.declines;
+    sum.open_payments += can_pay ? 1 : 0;
     if (std::ranges::count(c.replaced, by) > 0) continue;
     sum.pieces += terms.pieces;
     // A larger amount cannot become a debit.
     const auto amount = terms.amount.value_or(0);
-    if (may_pay && amount <= c.debits_max.value_or(0)) sum.payable += amount;
-    if (!sum.rival && std::ranges::find_first_of(terms.goods, c.terms.goods) != terms.goods.end())
-      sum.rival = by;
+    if (can_pay && amount <= c.debits_max.value_or(0)) sum.payable += amount;
+    if (std::ranges::find_first_of(terms.goods, c.terms.goods) == terms.goods.end()) continue;
+    if (!sum.rival) sum.rival = by;
+    if (can_pay && has_format<10>(ctx.format))
+      sum.payer = lease_ref{.by = by, .number = terms.number};
   }
   return sum;
 }
 
+/// The buyer must not learn of the fraud warning itself.
+problem purchases_stopped_problem() {
+  return problem{code::forbidden, "You cannot buy while we check a payment of yours. Ask support."}
+      .with("reason", "payment_review");
+}
+
+problem too_many_open_payments_problem() {
+  problem refusal{code::rate_limited,
+                  "Too many of your payments are open at once. Try again in a moment."};
+  refusal.retry_after_ms = pause_for_open_payments.count();
+  return std::move(refusal).with("reason", "open_payments");
+}
+
 lease_answer answer_lease(const state& s, const take_lease& c, const context& ctx) {
   if (s.standing && s.standing->is_restricted) return {.refusal = account_suspended_problem()};
+  const auto limits = payment_limits_of(s, ctx.now);
+  if (limits.warned_payment_ids) return {.refusal = purchases_stopped_problem()};
   const auto sum = sum_leases(s, c, ctx);
-  if (c.is_paying && c.declines_max > 0 && sum.declines >= c.declines_max)
+  const bool limits_declines = c.is_paying && c.declines_max > 0;
+  if (limits_declines && sum.declines >= c.declines_max)
     return {.refusal = too_many_declines_problem(c.declines_max)};
   if (c.is_exclusive && sum.rival)
     return {.refusal = problem{code::already_exists, "another payment for this is still open"}};
-  const auto limits = payment_limits_of(s, ctx.now);
+  if (c.is_paying && sum.payer)
+    return {.refusal = problem{code::payment_pending, "another checkout may be paying for this"},
+            .payer = *sum.payer};
+  const auto possible_declines = sum.declines + sum.open_payments;
+  if (limits_declines && possible_declines >= c.declines_max)
+    return {.refusal = too_many_open_payments_problem()};
   if (limits.no_purchase_until && c.terms.pieces > 0)
     return {.refusal =
                 problem{code::credit_exhausted, "chargebacks have used up your credit: ask support"}
@@ -132,7 +175,8 @@ lease_answer answer_lease(const state& s, const take_lease& c, const context& ct
   // A checkout that only reserves must not take the last payment away from one that pays, nor be
   // limited by a payment that will have ended.
   const bool can_spare_payment =
-      sum.payable == 0 && (c.declines_max == 0 || (sum.declines == 0 && c.declines_max > 1));
+      sum.payable == 0 && !sum.payer &&
+      (c.declines_max == 0 || (possible_declines == 0 && c.declines_max > 1));
   lease_answer granted{.pieces = sum.pieces, .may_pay = c.is_paying || can_spare_payment};
   if (c.debits_max) {
     granted.debit_max = limits.no_debit_until ? 0 : *c.debits_max - sum.payable;
@@ -181,15 +225,29 @@ result<decision<event>> handle(const state& s, const end_lease& c, const context
   return d;
 }
 
-/// A checkout with a lease can be paid without a further check, so a restriction cancels it.
+/// A checkout with a lease can be paid without a further check, so a buyer who may no longer buy
+/// loses it.
+void cancel_checkouts(const state& s, const user_id& buyer, decision<event>& d) {
+  for (const auto& one : leases_of(s))
+    d.effects.emplace_back(
+        send_to(one.by, checkout::give_way{.buyer = buyer, .reserving_since = one.terms.until}));
+}
+
 result<decision<event>> handle(const state& s, const standing_notice& c, const context& ctx) {
   if (ctx.caller != c.user || ctx.self != of_buyer(c.user)) return entity_not_found();
   if (s.standing && c.number <= s.standing->number) return decision<event>{};
   decision<event> d{.events = {c}};
-  if (!c.is_restricted) return d;
-  for (const auto& one : leases_of(s))
-    d.effects.emplace_back(
-        send_to(one.by, checkout::give_way{.buyer = c.user, .reserving_since = one.terms.until}));
+  if (c.is_restricted) cancel_checkouts(s, c.user, d);
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const purchase_stop& c, const context& ctx) {
+  if (ctx.caller != c.payment) return entity_not_found();
+  for (const auto& known : stops_of(s))
+    if (known.payment == c.payment && (known.is_lifted || !c.is_lifted)) return decision<event>{};
+  decision<event> d{.events = {c}};
+  const user_id buyer{ctx.self.slot, ctx.self.unique};
+  if (!c.is_lifted) cancel_checkouts(s, buyer, d);
   return d;
 }
 
@@ -246,6 +304,11 @@ void apply_event(state& s, const recallable_debit& e) {
   s.debits->push_back(e);
 }
 void apply_event(state& s, const chargeback_limits& e) { s.chargebacks = e; }
+void apply_event(state& s, const purchase_stop& e) {
+  if (!s.stops) s.stops.emplace();
+  std::erase_if(*s.stops, [&](const purchase_stop& one) { return one.payment == e.payment; });
+  s.stops->push_back(e);
+}
 
 /// The standing can go, too: it matters only until the gateways have checked the sessions again.
 std::optional<disposable_entity> as_disposable_quota(std::string_view bytes, instant) {
@@ -254,6 +317,7 @@ std::optional<disposable_entity> as_disposable_quota(std::string_view bytes, ins
   for (const auto& one : leases_of(s)) end = std::max(end, one.terms.until);
   if (s.debits) end = std::max(end, s.debits->back().counts_until);
   if (s.chargebacks) end = std::max(end, s.chargebacks->no_debit_until);
+  for (const auto& one : stops_of(s)) end = std::max(end, one.until);
   return disposable_entity{.not_before = end};
 }
 
@@ -262,6 +326,7 @@ std::optional<disposable_entity> as_disposable_quota(std::string_view bytes, ins
 RESALEHUB_SENDERS(
     sent<take>{sent_by::gateway | sent_by::person | sent_by::entity<moderation::case_id>},
     sent<chargeback_limits>{sent_by::entity<balance_id>},
+    sent<purchase_stop>{sent_by::entity<payment_id>},
     sent<take_lease, end_lease, count_decline>{sent_by::entity<checkout_id, extra_id>},
     sent<standing_notice>{sent_by::person}, sent<receive_answer>{sent_by::self})
 

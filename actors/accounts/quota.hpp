@@ -39,9 +39,10 @@ struct state {
   since_format<8, standing_notice> standing = {};  ///< of the buyer
   since_format<9, std::vector<recallable_debit>> debits = {};
   since_format<9, chargeback_limits> chargebacks = {};
+  since_format<10, std::vector<purchase_stop>> stops = {};  ///< one for each payment, also if ended
 };
 RESALEHUB_DESCRIBE(state, window_end, used, version, subjects, leases, counts, standing, debits,
-                   chargebacks)
+                   chargebacks, stops)
 
 /// Takes one permit. The gateway is refused with rate_limited. An entity is refused with
 /// limit_exceeded, which its outbox does not retry.
@@ -60,13 +61,13 @@ struct taken {
   since_format<8, std::uint64_t> subject = {};
 };
 using event = std::variant<taken, leased, lease_ended, counted, standing_notice, recallable_debit,
-                           chargeback_limits>;
+                           chargeback_limits, purchase_stop>;
 RESALEHUB_DESCRIBE(taken, window_end, used, subject)
 
 RESALEHUB_PROTOCOL(quota_id, void,
                    command_list<internal_reply<lease_answer, take_lease>,
                                 no_reply<take, end_lease, count_decline, standing_notice,
-                                         chargeback_limits, receive_answer>>,
+                                         chargeback_limits, purchase_stop, receive_answer>>,
                    query_list<internal_reply<expiring_count, read_declines>,
                               internal_reply<payment_limits, read_payment_limits>>)
 

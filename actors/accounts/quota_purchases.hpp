@@ -1,6 +1,7 @@
 #pragma once
 /// The part of a quota that limits unpaid reservations, declined payments and direct debits
-/// (docs/rules/strangers.md). A checkout takes a lease at the quota of its buyer before it
+/// (docs/rules/strangers.md), and that refuses a second payment for the same goods and purchases
+/// after a fraud warning. A checkout takes a lease at the quota of its buyer before it
 /// reserves, and ends it when it is paid or has released its stock. The quota of a network address
 /// has the same rules with larger limits. Values, any thread.
 
@@ -43,10 +44,17 @@ RESALEHUB_DESCRIBE_GROUP(lease_terms, number, pieces, until, goods, declines, am
 struct leased {
   checkout_id by;
   lease_terms terms;
-  bool may_pay = false;  ///< a payment may be under way, so it counts like a decline
+  bool may_pay = false;  ///< a payment may be under way; only the checkout knows whether one is
   static constexpr std::string_view packed_only_if_set[] = {"declines"};
 };
 RESALEHUB_DESCRIBE(leased, by, terms, may_pay)
+
+/// Names a lease as it was granted. A renewal of it has a higher number.
+struct lease_ref {
+  checkout_id by;
+  std::uint32_t number = 0;
+};
+RESALEHUB_DESCRIBE(lease_ref, by, number)
 
 struct purchase_counts {
   expiring_count strikes = {};
@@ -69,6 +77,15 @@ struct chargeback_limits {
   instant no_purchase_until = {};  ///< an agreed price can still be paid
   static constexpr std::uint32_t since_format = 9;
 };
+/// Sent by a payment with a fraud warning, and stored as an event. A lifted stop stays lifted, in
+/// whichever order the two messages arrive.
+struct purchase_stop {
+  payment_id payment;
+  instant until;
+  bool is_lifted = false;
+  static constexpr std::uint32_t since_format = 10;
+};
+RESALEHUB_DESCRIBE(purchase_stop, payment, until, is_lifted)
 RESALEHUB_DESCRIBE(recallable_debit, amount, counts_until)
 RESALEHUB_DESCRIBE(chargeback_limits, number, no_debit_until, no_purchase_until)
 
@@ -86,6 +103,8 @@ struct take_lease {
   resalehub::since_format<9, std::int64_t> debits_max = {};
   /// Refuse while another lease has the same goods.
   resalehub::since_format<9, bool> is_exclusive = {};
+  /// The checkouts of these leases have promised not to pay with them. See `lease_answer::payer`.
+  resalehub::since_format<10, std::vector<lease_ref>> yielded = {};
   static constexpr std::uint32_t since_format = 8;
 };
 struct lease_answer {
@@ -95,6 +114,9 @@ struct lease_answer {
   std::int64_t pieces = 0;                ///< of all leases
   bool may_pay = false;                   ///< the next payment needs no further request
   since_format<9, std::int64_t> debit_max = {};  ///< a larger payment must not be a debit
+  /// With payment_pending: this lease may pay for some of the same goods. Send its checkout
+  /// `yield_payment`, and ask again if that succeeds.
+  since_format<10, lease_ref> payer = {};
 };
 struct end_lease {
   std::uint32_t number = 1;  ///< a later lease of the checkout stays
@@ -111,8 +133,8 @@ struct count_decline {
   static constexpr std::uint32_t since_format = 8;
 };
 RESALEHUB_DESCRIBE(take_lease, terms, pieces_max, strikes_max, declines_max, is_paying, replaced,
-                   debits_max, is_exclusive)
-RESALEHUB_DESCRIBE(lease_answer, refusal, rival, pieces, may_pay, debit_max)
+                   debits_max, is_exclusive, yielded)
+RESALEHUB_DESCRIBE(lease_answer, refusal, rival, pieces, may_pay, debit_max, payer)
 RESALEHUB_DESCRIBE(end_lease, number, strikes, declines, clears_strikes, debit)
 RESALEHUB_DESCRIBE(count_decline, alert_at)
 
@@ -142,8 +164,12 @@ struct payment_limits {
   std::optional<instant> no_debit_until;
   //! After several chargebacks, you cannot buy until then.
   std::optional<instant> no_purchase_until;
+  //! The payments whose fraud warnings stop the person's purchases. Null if there are none, and for
+  //! everybody but staff.
+  since_format<10, std::vector<payment_id>> warned_payment_ids = {};
 };
-RESALEHUB_DESCRIBE_GROUP(payment_limits, debits, no_debit_until, no_purchase_until)
+RESALEHUB_DESCRIBE_GROUP(payment_limits, debits, no_debit_until, no_purchase_until,
+                         warned_payment_ids)
 
 /// Returns a short hash of a cart or a listing, by which a quota finds a repeated checkout.
 std::uint32_t hash_of_goods(const entity_id& id);

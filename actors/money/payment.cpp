@@ -172,7 +172,14 @@ decision_result handle(const state& s, const dismiss_warning&, const context&, f
   if (!s.fraud_warning)
     return problem{code::invalid_transition, "this payment has no fraud warning"};
   d.end_fraud_warning();
+  d.lift_buyer_stop();
   return d.finish(reply{});
+}
+
+decision_result handle(const state& s, const enforce_warning&, const context&, flow& d) {
+  if (s.fraud_warning != warning_phase::open || s.stops_buyer_until)
+    return decision<event>{.reply = empty_reply()};
+  return d.finish();
 }
 
 decision_result handle(const state& s, const note_claim& c, const context& ctx, flow& d) {
@@ -272,7 +279,7 @@ RESALEHUB_SENDERS(
     sent<assign_chargeback>{sent_by::operator_},
     sent<reconcile>{sent_by::entity<reconciliation_id>},
     sent<dismiss_warning>{sent_by::staff_or_operator | sent_by::self},
-    sent<answer_chargeback, draft_answer>{sent_by::staff},
+    sent<enforce_warning>{sent_by::gateway}, sent<answer_chargeback, draft_answer>{sent_by::staff},
     sent<psp::report>{sent_by::gateway | sent_by::entity<provider_event_id, charge_id>},
     sent<psp::refresh>{sent_by::operator_ | sent_by::entity<provider_event_id, books_id>},
     sent<step, receive_answer>{sent_by::self})
@@ -363,6 +370,10 @@ void apply_event(state& s, const refund_paid_by_hand& e) {
   one.is_paid_by_hand = true;
 }
 void apply_event(state& s, const fraud_warning_changed& e) { s.fraud_warning = e.to; }
+void apply_event(state& s, const buyer_stop_changed& e) {
+  if (e.until) s.stops_buyer_until = *e.until;
+  else s.stops_buyer_until.reset();
+}
 void apply_event(state& s, const inquiry_changed& e) { s.is_under_inquiry = e.is_open; }
 
 }  // namespace
@@ -415,8 +426,10 @@ std::string push_body_json(const state& s) {
       {.payment_id = s.id, .checkout_id = s.checkout, .status = status_of(s)});
 }
 
-static staff_view staff_view_of(const state& s) {
+static staff_view staff_view_of(const state& s, instant now) {
   staff_view shown{.payment = view_of(s, staff_caller)};
+  if (s.stops_buyer_until && now < *s.stops_buyer_until)
+    shown.stops_buyer_until = s.stops_buyer_until;
   if (!s.details.buyer.is_none()) shown.buyer = person{s.details.buyer};
   if (s.lost_orders && s.details.sales)
     for (const auto& one : *s.details.sales)
@@ -431,7 +444,7 @@ result<reply_value> ask(const state& s, const query& q, const context& ctx) {
     return entity_not_found();
   if (std::holds_alternative<read_for_staff>(q)) {
     if (!ctx.is_from(sent_by::staff)) return entity_not_found();
-    return reply_value{staff_view_of(s)};
+    return reply_value{staff_view_of(s, ctx.now)};
   }
   const auto* wanted = std::get_if<read_refund>(&q);
   if (wanted == nullptr) return reply_value{view_of(s, ctx.caller)};

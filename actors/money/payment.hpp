@@ -154,13 +154,16 @@ struct state {
   /// from an older version stay as they are.
   bool is_under_inquiry = false;
   since_format<9, lost_order_choice> lost_orders = {};
+  /// The fraud warning stops the buyer's purchases until then. A refund does not end that, because
+  /// the buyer can cause one.
+  since_format<10, instant> stops_buyer_until = {};
   static constexpr std::string_view packed_only_if_set[] = {"claims", "divisions", "is_clearing",
                                                             "fraud_warning", "is_under_inquiry"};
 };
 RESALEHUB_DESCRIBE(state, id, checkout, details, created_at, phase, reference, action_url,
                    decline_code, captured, refunds, provider_refunds, chargebacks, confirming,
                    version, claims, divisions, is_clearing, fraud_warning, is_under_inquiry,
-                   lost_orders)
+                   lost_orders, stops_buyer_until)
 
 inline bool has_lost_orders(const state& s, lost_order_choice choice) {
   return s.lost_orders && *s.lost_orders == choice;
@@ -198,6 +201,10 @@ struct assign_chargeback {
   id_text order_id;
 };
 struct dismiss_warning {};  ///< Also sent by staff, and by a timer after `fraud_warning_duration`.
+/// Sent by the gateway. Stops the buyer of an open fraud warning that has not done so yet.
+struct enforce_warning {
+  static constexpr std::uint32_t since_format = 10;
+};
 /// Sent by staff before the gateway submits evidence. It changes nothing, but is audited. It is
 /// refused unless this chargeback or inquiry waits for an answer.
 struct answer_chargeback {
@@ -312,6 +319,9 @@ struct refund_paid_by_hand {
 struct fraud_warning_changed {
   warning_phase to;
 };
+struct buyer_stop_changed {
+  std::optional<instant> until;  ///< empty: the stop is lifted
+};
 struct inquiry_changed {
   bool is_open;
 };
@@ -322,12 +332,14 @@ struct adopted {
 struct lost_orders_decided {
   lost_order_choice choice;
 };
-using event = std::variant<started, identified, action_required, confirming_changed, authorized,
-                           capture_requested, captured, failed, voided, captured_late,
-                           refund_created, refund_lowered, refund_moved, provider_refund_noted,
-                           chargeback_changed, claim_noted, divided, clearing_started,
-                           refund_pending, refund_paid_by_hand, fraud_warning_changed,
-                           inquiry_changed, chargeback_amended, adopted, lost_orders_decided>;
+using event =
+    std::variant<started, identified, action_required, confirming_changed, authorized,
+                 capture_requested, captured, failed, voided, captured_late, refund_created,
+                 refund_lowered, refund_moved, provider_refund_noted, chargeback_changed,
+                 claim_noted, divided, clearing_started, refund_pending, refund_paid_by_hand,
+                 fraud_warning_changed, inquiry_changed, chargeback_amended, adopted,
+                 lost_orders_decided, buyer_stop_changed>;
+RESALEHUB_DESCRIBE(buyer_stop_changed, until)
 RESALEHUB_DESCRIBE(started, id, checkout, details, at)
 RESALEHUB_DESCRIBE(adopted, lost)
 RESALEHUB_DESCRIBE(lost_orders_decided, choice)
@@ -457,9 +469,11 @@ struct staff_view {
   view payment;
   std::optional<person> buyer = {};  ///< empty if a restore has lost that, too
   std::vector<lost_sale_view> lost_sales = {};
+  //! Until then, the payment's fraud warning stops the buyer's purchases, unless it is dismissed.
+  since_format<10, instant> stops_buyer_until = {};
 };
 RESALEHUB_DESCRIBE(lost_sale_view, order_id, seller, earning)
-RESALEHUB_DESCRIBE(staff_view, payment, buyer, lost_sales)
+RESALEHUB_DESCRIBE(staff_view, payment, buyer, lost_sales, stops_buyer_until)
 
 struct contested_orders {
   std::string reference;  ///< the provider's id of the payment
@@ -507,13 +521,13 @@ RESALEHUB_DESCRIBE(refund_event_data, refund_id, buyer_id, order_id, amount)
 
 RESALEHUB_PROTOCOL(
     payment_id, view,
-    command_list<
-        client_reply<view, cancel, confirm, show, psp::refresh, assign_chargeback, dismiss_warning,
-                     refund_lost_orders, keep_lost_orders>,
-        internal_reply<reconciled, reconcile>,
-        client_reply<refund_view, retry_refund, mark_refund_paid>,
-        internal_reply<contested_orders, answer_chargeback, draft_answer>,
-        no_reply<start, capture, request_refund, note_claim, psp::report, step, receive_answer>>,
+    command_list<client_reply<view, cancel, confirm, show, psp::refresh, assign_chargeback,
+                              dismiss_warning, refund_lost_orders, keep_lost_orders>,
+                 internal_reply<reconciled, reconcile>,
+                 client_reply<refund_view, retry_refund, mark_refund_paid>,
+                 internal_reply<contested_orders, answer_chargeback, draft_answer>,
+                 no_reply<start, capture, request_refund, note_claim, psp::report, step,
+                          receive_answer, enforce_warning>>,
     query_list<client_reply<view, read>, client_reply<refund_view, read_refund>,
                client_reply<staff_view, read_for_staff>>)
 

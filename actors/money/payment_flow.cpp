@@ -52,7 +52,7 @@ const psp::refund_report* find_in_report(const psp::report& report, const refund
   return nullptr;
 }
 
-psp::authorize make_authorization(const state& s, const context& ctx) {
+psp::authorize make_authorization(const state& s) {
   psp::authorize request{.amount = s.details.amount,
                          .method = s.details.method,
                          .checkout_id = s.checkout,
@@ -163,7 +163,7 @@ bool flow::try_transition(Event e) {
 void flow::begin(started e) {
   auto sales = std::exchange(e.details.sales, {});
   add_event(std::move(e));
-  auto request = make_authorization(current_, ctx_);
+  auto request = make_authorization(current_);
   request.sales = std::move(sales);
   decision_.effects.emplace_back(
       make_provider_call(current_, std::move(request), {.kind = step_kind::authorize}));
@@ -180,7 +180,7 @@ std::optional<psp::request> flow::request_for(const step& which) const {
   switch (which.kind) {
     case step_kind::authorize:
       if (s.phase != phase::processing) break;
-      return make_authorization(s, ctx_);
+      return make_authorization(s);
     case step_kind::confirm:
       if (!s.confirming) break;
       return psp::confirm{s.reference};

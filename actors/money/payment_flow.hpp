@@ -69,6 +69,7 @@ class flow {
   /// would enlarge every purchase. The outbox repeats it unchanged until the provider has answered.
   void begin(started e);
   void end_fraud_warning();
+  void lift_buyer_stop();
   /// Refunds what is left of a late payment, or of lost orders if a person has decided so.
   void refund_money_without_order();
   void report_to_checkout();
@@ -95,6 +96,7 @@ class flow {
   void lower_refund(std::uint32_t number, std::int64_t amount_max);
 
   void submit_refunds();
+  void stop_warned_buyer();
   void update_inquiry();
   void count_decline();
   void count_chargebacks();

@@ -2,6 +2,7 @@
 
 #include <boost/asio/steady_timer.hpp>
 
+#include "actors/entity/row_key.hpp"
 #include "actors/market/active_settings.hpp"
 #include "actors/money/books_comparison.hpp"
 #include "actors/money/payment.hpp"
@@ -89,6 +90,26 @@ task<result<books::view>> compare_books(loop_state& loop, books::start start) {
   if (!shown.is_balanced)
     log_event(log_level::error, "books_differ", {{"differences", shown.difference_count}});
   co_return shown;
+}
+
+task<bool> enforce_open_warnings(loop_state& loop) {
+  const auto& shared = loop.shared;
+  if (!has_format<10>(shared.ports.entities.cluster_format())) co_return false;
+  scan page{.index = std::string{payment::attention_index}, .skips_chat = true};
+  const payment::enforce_warning command;
+  for (;;) {
+    page.deadline = shared.deadline();
+    const auto rows = co_await loop.entities->scan_index(page);
+    if (!rows) co_return false;
+    for (const auto& row : *rows) {
+      const auto id = row_key::id_at_end<payment_id>(row.key).value();
+      auto request = request_to(id, command, gateway_caller, shared.deadline());
+      const auto sent = co_await loop.entities->call(std::move(request));
+      if (!sent && sent.problem().code != code::not_found) co_return false;
+    }
+    if (rows->size() < page.limit) co_return true;
+    page.from = rows->back().key + '\0';
+  }
 }
 
 task<void> watch_books(loop_state& loop) {

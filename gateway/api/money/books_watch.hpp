@@ -34,4 +34,8 @@ inline constexpr milliseconds books_watch_interval = std::chrono::minutes{5};
 /// Compares the books if that is due and no other node does it, and updates the metrics.
 task<void> watch_books(loop_state& loop);
 
+/// Makes the fraud warnings that were opened before the gate stop their buyers. Returns false if it
+/// has to be called again, because the gate is shut or a request has failed.
+task<bool> enforce_open_warnings(loop_state& loop);
+
 }  // namespace resalehub

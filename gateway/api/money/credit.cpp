@@ -25,6 +25,7 @@ handler_result respond_with_credit(request_context& context, result<user_id> per
       context.gateway_request_to(quota::of_buyer(*person), quota::read_payment_limits{}));
   CO_TRY(used, std::move(both.first));
   CO_TRY(payments, std::move(both.second));
+  if (!context.row.is_for_staff()) payments.warned_payment_ids.reset();
   const auto guards = context.services().settings()->safeguards();
   credit_view shown{.limit = {}, .used = std::move(used), .payments = std::move(payments)};
   if (guards.credit.value < money_amount_max) shown.limit = guards.credit.value;
@@ -49,7 +50,7 @@ api_resource credit_routes() {
           .example_values = R"({
         "limit": 5000, "advances": 490, "costs": 325, "amount": 325, "purpose": "cancellation",
         "source_id": "ord_VF413HFM8DKN4HV8VW6KXXS31Z5N3", "debits": [],
-        "no_debit_until": null, "no_purchase_until": null
+        "no_debit_until": null, "no_purchase_until": null, "warned_payment_ids": null
       })",
           .open_to = circle::everybody,
           .routes = {

@@ -160,11 +160,14 @@ api_resource payment_routes() {
                  return context.relay_to_path(payment::read_for_staff{});
                },
            .responses = {json_response_spec<payment::staff_view>()},
-           .example_values = R"({"display_name": "Mara", "lost_sales": []})",
+           .example_values =
+               R"({"display_name": "Mara", "lost_sales": [], "stops_buyer_until": null})",
            .since_format = 9},
           api::command<payment::dismiss_warning>(
               admin_route({.at = {post, "/admin/payments/{id}/dismiss-warning"},
                            .summary = "Ends a fraud warning, which releases the sellers' earnings.",
+                           .description = "The buyer can buy again. That needs this request also "
+                                          "after a refund or a chargeback.",
                            .problems = {code::invalid_transition}})),
           api::command<payment::dismiss_warning>(
               {.at = {post, "/v1/admin/payments/{id}/dismiss-warning"},

@@ -59,7 +59,8 @@ TEST_CASE("golden bytes of one_time_code and quota events decode", "[sign_in]") 
       {quota::taken{noon, 1}, quota::leased{nth<checkout_id>(1), {1, 2, noon, {7}, 1}, true},
        quota::lease_ended{nth<checkout_id>(1)}, quota::counted{{{1, noon}, noon, {2, noon}}},
        standing_notice{nth<user_id>(1), 3, true}, quota::recallable_debit{900, noon},
-       quota::chargeback_limits{2, noon, noon}});
+       quota::chargeback_limits{2, noon, noon},
+       quota::purchase_stop{nth<payment_id>(1), noon, true}});
 }
 
 }  // namespace resalehub::one_time_code

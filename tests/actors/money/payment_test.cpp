@@ -474,6 +474,7 @@ TEST_CASE("golden bytes of payment events decode", "[payment]") {
                   refund_pending{0, true, false},
                   refund_paid_by_hand{0},
                   fraud_warning_changed{warning_phase::open},
+                  buyer_stop_changed{noon},
                   inquiry_changed{true}});
 }
 

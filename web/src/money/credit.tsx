@@ -23,7 +23,12 @@ export function Credit({ personId: id }: { personId?: string }) {
         : bodyOf(api.GET('/v1/me/credit')),
     staleTime: 0,
   });
-  if (!data || data.limit === null || data.advances + data.costs + data.debits.length === 0) return null;
+  const warnings = data?.warned_payment_ids?.map((payment) => (
+    <p key={payment}>
+      <Link to={`/staff/payments/${payment}`}>{t.warnedPayment}</Link>
+    </p>
+  ));
+  if (!data || data.limit === null || data.advances + data.costs + data.debits.length === 0) return warnings;
   const money = (amount: number) => formatMoney({ amount, currency });
   const limit = money(data.limit ?? 0);
   const rowsOf = (uses: { purpose: string; amount: number; counts_until: string }[]) =>
@@ -49,6 +54,7 @@ export function Credit({ personId: id }: { personId?: string }) {
       {rowsOf(data.counted_costs)}
       {data.debits.length > 0 && <p>{t.debits}</p>}
       {rowsOf(data.debits.map((one) => ({ ...one, purpose: 'debit' })))}
+      {warnings}
       {data.no_debit_until && <p>{t.noDebit({ date: day(data.no_debit_until) })}</p>}
       {data.no_purchase_until && <p>{t.noPurchase({ date: day(data.no_purchase_until) })}</p>}
       {data.costs > 0 &&

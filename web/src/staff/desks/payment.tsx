@@ -35,14 +35,15 @@ export default function StaffPayment() {
   );
 }
 
-function Details({ payment, buyer, lost_sales }: Shown) {
+function Details({ payment, buyer, lost_sales, stops_buyer_until }: Shown) {
   const t = useToolTexts();
   const isLost = payment.attention.includes('order_lost');
+  const isWarned = payment.attention.includes('fraud_warning');
   const orders = payment.orders.filter(({ order_id }) => lost_sales.every((lost) => lost.order_id !== order_id));
   return (
     <>
-      {payment.attention.length === 0 && <p role="status">{t.books.noProblem}</p>}
-      {payment.attention.includes('fraud_warning') && <FraudWarning id={payment.id} />}
+      {payment.attention.length === 0 && !stops_buyer_until && <p role="status">{t.books.noProblem}</p>}
+      {(isWarned || stops_buyer_until) && <FraudWarning id={payment.id} isOpen={isWarned} until={stops_buyer_until} />}
       {payment.chargebacks.map((one) => (
         <Chargeback key={one.provider_ref} payment={payment} {...one} />
       ))}
@@ -63,14 +64,16 @@ function Details({ payment, buyer, lost_sales }: Shown) {
   );
 }
 
-function FraudWarning({ id }: { id: string }) {
+/** After a refund or a chargeback the warning is no longer open, but it stops the buyer's purchases `until` then. */
+function FraudWarning({ id, isOpen, until }: { id: string; isOpen: boolean; until?: string | null }) {
   const { books: t, toDo } = useToolTexts();
   const dismiss = () =>
     bodyOf(api.POST('/v1/admin/payments/{id}/dismiss-warning', { params: { path: { id } }, body: {} })).then(reload);
   return (
     <section className="next-step">
       <h2>{toDo.kinds.fraud_warning({ count: 1 })}</h2>
-      <p>{t.reasons.fraud_warning}</p>
+      {isOpen && <p>{t.reasons.fraud_warning}</p>}
+      {until && <p>{t.buyerStopped({ time: formatMoment(until) })}</p>}
       {useHasRole()('administrator') ? (
         <div className="buttons">
           <ActionButton action={dismiss}>{t.dismiss}</ActionButton>
