@@ -96,8 +96,8 @@ RESALEHUB_CODE(price_changed, 409, false, "The price has changed",
     "Show the new price, which is in the member meta, and ask the buyer to confirm it.")
 RESALEHUB_CODE(seller_changed, 409, false, "The seller has become private or a business",
     "Read the seller's profile again, show it, and ask the buyer to confirm the purchase.")
-RESALEHUB_CODE(payment_pending, 409, false, "The bank takes days to complete this payment",
-    "Wait. The items stay reserved, and the checkout completes by itself when the money arrives.")
+RESALEHUB_CODE(payment_pending, 409, false, "A payment for this purchase has no outcome yet",
+    "Do not pay again. Follow the checkout, or the one that meta.checkout_id names: it completes by itself when the money arrives.")
 RESALEHUB_CODE(checkout_completed, 409, false, "The purchase is already complete",
     "Nothing is left to do: the orders exist. Start a new cart to buy more.")
 RESALEHUB_CODE(currency_mismatch, 409, false, "The prices are in different currencies",

@@ -376,6 +376,8 @@ result<decision<event>> handle(const state& s, const receive_answer& c, const co
     const auto refusal = lease ? lease->refusal : lease.problem();
     if (!refusal) start_payment(d, s.price.amount > lease->debit_max.value_or(INT64_MAX));
     else if (refusal->code == code::already_exists) d.add(failed{"payment_open"});
+    else if (refusal->code == code::rate_limited) d.add(failed{"open_payments"});
+    else if (refusal->code == code::forbidden) d.add(failed{"payment_review"});
     else d.add(failed{refusal->code == code::limit_exceeded ? "too_many_declines" : "not_allowed"});
   } else if (c.tag == earnings_tag && is_paying(s)) {
     if (c.refused) d.add(failed{"insufficient_earnings"});

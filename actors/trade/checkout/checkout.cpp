@@ -155,7 +155,7 @@ void freeze_safeguards(purchase& contents, const start& c, const context& ctx) {
   auto& frozen = contents.terms.safeguards.emplace();
   frozen.postage_without_fee = guards.worth_of(guards.postage_without_fee, unit);
   // The uses of a coupon in all currencies share one budget.
-  if (guards.currency != unit && has_format<10>(ctx.format))
+  if (guards.currency.value_or(unit) != unit && has_format<10>(ctx.format))
     frozen.budget_currency = guards.currency;
   frozen.coupon_budget =
       guards.worth_of(guards.coupon_budget, frozen.budget_currency.value_or(unit));

@@ -637,7 +637,7 @@ struct view {
   std::vector<pricing::bundle_discount_view> bundle_discounts = {};
   //! One entry for each seller who has declared a kind.
   std::vector<seller_terms_view> seller_terms = {};
-  //! The offers that are paid together with `offer_id`; absent if there are none.
+  //! The offers that are paid together with `offer_id`; null if there are none.
   since_format<9, std::vector<resalehub::offer_id>> other_offer_ids = {};
   static constexpr std::string_view packed_only_if_set[] = {"is_payment_clearing", "decline_code",
                                                             "dropped_payment_id",

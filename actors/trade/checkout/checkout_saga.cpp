@@ -137,7 +137,7 @@ std::vector<seller_order> plan_orders(const state& s) {
   return orders;
 }
 
-payment::command make_charge_command(const state& s, const context& ctx) {
+payment::command make_charge_command(const state& s) {
   if (s.charge->is_resumed) return payment::capture{};
   const auto prices = price_of(s.purchase);
   std::vector<payment::share> shares;
@@ -181,9 +181,10 @@ effect make_step_effect(const state& s, const context& ctx, const step& which) {
     case step_kind::check_buyer: return send_to(s.purchase.buyer, user::check_standing{}, tag);
     case step_kind::lease:
     case step_kind::network_lease:
+    case step_kind::check_payer:
     case step_kind::replace_rival: return make_lease_effect(s, ctx, which);
     case step_kind::complete_cart: return to_cart(cart::complete{bought_lines(s)});
-    case step_kind::charge: return send_to(s.charge->id, make_charge_command(s, ctx));
+    case step_kind::charge: return send_to(s.charge->id, make_charge_command(s));
     case step_kind::cancel_charge: return send_to(s.charge->id, payment::cancel{});
     case step_kind::place_order: {
       const auto& order = s.orders.at(which.number);
@@ -227,7 +228,9 @@ void saga::send_pending_steps() {
 }
 
 void saga::reply_to(const deferred_request& asked, reply_content what) {
-  if (auto* why = std::get_if<problem>(&what); why && asked.is_start)
+  // A refusal that names another checkout tells the buyer to go on with that one.
+  if (auto* why = std::get_if<problem>(&what);
+      why && asked.is_start && std::ranges::count(why->meta, "checkout_id", &meta_entry::name) == 0)
     why->meta.push_back({.name = "checkout_id", .value = to_text(current_.id)});
   decision_.deferred_replies.push_back({.request = asked.request,
                                         .by = asked.by,
@@ -305,6 +308,7 @@ void saga::handle(const receive_answer& c) {
     case step_kind::check_buyer: return on_check_buyer_answer(c);
     case step_kind::lease:
     case step_kind::network_lease:
+    case step_kind::check_payer:
     case step_kind::replace_rival: return on_lease_answer(done, c);
     case step_kind::charge:
     case step_kind::cancel_charge: return;
@@ -447,7 +451,7 @@ void saga::handle(const report_payment& c) {
       if (current_.is_payment_clearing) return;
       reply_to_deferred_requests(payment_pending_problem(), payment_pending_problem());
       add_event(clearing_started{});
-      renew_lease_for_clearing();
+      renew_lease_until_outcome();
   }
 }
 
@@ -559,8 +563,9 @@ void saga::refuse_payment(problem why) {
 
 void saga::cancel_payment(release_target next) {
   change_phase(voiding_started{next});
-  if (current_.charge) send_pending_steps();
-  else finish_voiding();
+  if (!current_.charge) return finish_voiding();
+  send_pending_steps();
+  renew_lease_until_outcome();
 }
 
 void saga::finish_voiding() {

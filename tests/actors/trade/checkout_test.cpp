@@ -418,6 +418,9 @@ TEST_CASE("golden bytes of checkout events decode") {
        lease_asked{step_kind::replace_rival, nth<checkout_id>(9)},
        lease_granted{true},
        lease_refused{problem{code::too_much_reserved, "no"}},
+       lease_asked{.kind = step_kind::check_payer, .payer = quota::lease_ref{self, 2}},
+       payer_checked{},
+       payment_yielded{},
        decline_counted{},
        decline_noted{"generic_decline"}});
 }

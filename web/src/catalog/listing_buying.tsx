@@ -95,13 +95,11 @@ export function Buying({ listing, quantity, setQuantity }: BuyingProps) {
       return (await bodyOf(api.POST('/v1/checkouts', { params: { header: keyed }, body: wanted }))).id;
     } catch (error) {
       if (!(error instanceof Problem)) throw error;
-      // The page of the checkout offers the second step, or another card.
+      // The page of the checkout offers the second step or another card, or shows the payment of another tab.
       if (error.meta.checkout_id) {
         if (error.code !== 'payment_action_required') notify(problemText(t, error));
         return error.meta.checkout_id as string;
       }
-      // During an upgrade, the cluster cannot start and pay in one request yet.
-      if (paid && ['invalid_transition', 'unknown_field'].includes(error.code)) return start(unpaid);
       // The page of the checkout asks for the part of the address that the carrier lacks.
       if (paid && error.meta.reason === 'parcel_refused') return start(unpaid);
       // A change of fees, postage or discounts sends no live message, so the page may still show the old price.

@@ -19,6 +19,7 @@ import { Button } from '../ui/button';
 import { EmailPrompt } from '../ui/email_prompt';
 import { Icon } from '../ui/icons';
 import { LinePicture } from '../ui/line_picture';
+import { notify } from '../ui/notices';
 import { Load, Loading, Message, Page } from '../ui/page';
 import { ProblemNote, problemText } from '../ui/problem';
 import { useDropBoughtLines } from './cart_gone';
@@ -79,6 +80,7 @@ function Steps({ checkout }: { checkout: Checkout }) {
   const t = useTexts();
   const client = useQueryClient();
   const me = useMe();
+  const navigate = useNavigate();
   const params = { path: { id: checkout.id }, header: keyed };
   const show = (next: unknown) => client.setQueryData(checkoutKey(checkout.id), next);
   const reload = () => client.invalidateQueries({ queryKey: checkoutKey(checkout.id) });
@@ -106,7 +108,9 @@ function Steps({ checkout }: { checkout: Checkout }) {
     } catch (error) {
       if (isParcelRefusal(error)) return noteParcelRefusal(error as Problem);
       await reload();
-      throw error;
+      if (!(error instanceof Problem) || error.meta.reason !== 'other_checkout') throw error;
+      notify(problemText(t, error));
+      await navigate(`/checkouts/${error.meta.checkout_id as string}`);
     }
   });
 

@@ -37,6 +37,9 @@ export function problemText(t: Texts, error: Error): string {
   if (error.code === 'held_words') return error.detail;
   if (error.meta.reason === 'tax_data_missing') return t.refusals.tax_data_missing;
   if (error.meta.reason === 'return_country') return t.refusals.return_country;
+  if (error.meta.reason === 'other_checkout') return t.refusals.other_checkout;
+  if (error.meta.reason === 'payment_review') return t.refusals.payment_review;
+  if (error.meta.reason === 'edit_in_review') return t.refusals.edit_in_review;
   if (error.code === 'money_open' && storefront().auctions) return `${t.problems.money_open} ${t.refusals.openAuction}`;
   if (error.meta.scope === 'bids') return t.auctions.tooMany({ limit: Number(error.meta.limit) });
   if (error.code === 'too_much_reserved') return t.states.tooMuchReserved({ limit: Number(error.meta.limit) });
@@ -58,6 +61,11 @@ export function ProblemNote({ error, children }: { error?: Error | null; childre
       <Icon name="warning" />
       <div>
         {children ?? problemText(t, error!)}
+        {error instanceof Problem && error.meta.reason === 'payment_review' && (
+          <p>
+            <Link to="/support">{t.credit.ask}</Link>
+          </p>
+        )}
         {error instanceof Problem && error.code === 'members_only' && (
           <p>
             <Link to="/membership">{t.membership.title}</Link>
