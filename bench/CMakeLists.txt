@@ -29,6 +29,7 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   load.cpp
   local_nodes.cpp
   main.cpp
+  market_settings.cpp
   memory.cpp
   moving/market_import.cpp
   office/growing_market.cpp

@@ -3,9 +3,10 @@
 // that higher ones overtake on the way is refused as too low, and does not count.
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
+#include <nlohmann/json.hpp>
 #include "bench/benchmarks.hpp"
+#include "bench/market_settings.hpp"
 #include "bench/test_data.hpp"
 #include "bench/websocket.hpp"
 
@@ -14,7 +15,6 @@ namespace {
 
 constexpr std::size_t bidder_count = 200;
 constexpr std::size_t watcher_count = 1'000;
-constexpr std::size_t hot_buyer_count = 32;
 constexpr std::size_t largest_step = 10'000;
 constexpr double bids_per_second_of_measuring = 2'000;
 constexpr double floor_ratio = 0.5;
@@ -26,20 +26,6 @@ struct measured_bids {
   usage before, after;
   std::uint64_t answers = 0, accepted = 0;
 };
-
-void send_accepted(const endpoint& to, const request& what) {
-  send_all(to, {.count = 1,
-                .at = [&](std::size_t) { return what; },
-                .take = [](std::size_t, const reply& answer) { expect(answer, 200); },
-                .connections = 1});
-}
-
-void turn_auctions_on(const server& node) {
-  const auto response = send_once(node.admin(), {.method = "GET", .path = "/admin/market"});
-  auto document = nlohmann::json::parse(response.substr(response.find("\r\n\r\n")));
-  document["auctions"] = nlohmann::json::object();
-  send_accepted(node.admin(), {.method = "PUT", .path = "/admin/market", .body = document.dump()});
-}
 
 std::string start_auction(const endpoint& to, const person& seller) {
   auto listing = publish_listings(to, seller, {.listings = 1, .quantity = 1}).front();
@@ -54,12 +40,15 @@ void measure_round(const server& node, const std::string& listing,
                    const std::vector<person>& bidders, std::size_t count, measured_bids& into) {
   std::size_t sent = 0, accepted = 0;
   std::int64_t last_accepted_ns = 0;
+  const auto page = send_once(node.http(), {.method = "GET", .path = "/v1/listings/" + listing});
+  const auto seen = nlohmann::json::parse(page.substr(page.find("\r\n\r\n"))).at("version").dump();
   const auto next_bid_of = [&](const person& bidder) {
     return request{.method = "POST",
                    .path = "/v1/listings/" + listing + "/bids",
                    .token = bidder.token,
                    .body = R"({"maximum":{"currency":"EUR","amount":)" +
-                           std::to_string(++sent * largest_step) + "}}"};
+                           std::to_string(++sent * largest_step) + R"(},"listing_version":)" +
+                           seen + "}"};
   };
   // A person's first bid takes several steps, so in the crowd it would always be overtaken. Like
   // the checkouts of `hot`, these bids come before the measurement.
@@ -95,18 +84,21 @@ void measure_auction(const settings& all, report& into) {
   const work_directory place(all.directory);
   const server node(all, place.path(), {"limits.websocket_ticket_ms=600000"});
   const auto& http = node.http();
-  turn_auctions_on(node);
+  change_settings(node, R"({"auctions":{}})");
   const auto seller = sign_up_seller(http);
-  const auto bidders = sign_up(http, bidder_count);
-  const auto buyers = sign_up(http, hot_buyer_count);
   const auto count = static_cast<std::size_t>(all.seconds * bids_per_second_of_measuring);
 
   std::vector<double> hot_per_s;
   measured_bids bids;
   for (int round = 0; round < all.rounds; ++round) {
     all.take_turn();
-    const auto hot = publish_listings(http, seller, {.listings = 1});
-    hot_per_s.push_back(reserve_all(http, start_checkouts(http, count, buyers, hot)).per_s());
+    const unpaid_checkouts hot(http, count, publish_listings(http, seller, {.listings = 1}));
+    wait_until_quiet(node);
+    hot_per_s.push_back(reserve_all(http, hot.checkouts).per_s());
+    hot.cancel_all(http);
+    // A newcomer may bid in only a few auctions at a time.
+    const auto bidders = sign_up(http, bidder_count);
+    wait_until_quiet(node);
     measure_round(node, start_auction(http, seller), bidders, count, bids);
   }
   auto rate = median_figure("auction.bids", bids.per_s, "bids/s");

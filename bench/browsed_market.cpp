@@ -6,6 +6,8 @@ namespace resalehub::bench {
 namespace {
 
 constexpr std::size_t seller_count = 240;
+/// More than the connections of any load, so that a buyer seldom makes two purchases at once.
+constexpr std::size_t buyer_count = 1'000;
 constexpr std::size_t filling_connections = 48;
 constexpr std::size_t photo_side = 480;
 constexpr double changes_per_s = 20;
@@ -63,7 +65,9 @@ const std::size_t browsed_market::visit_requests = [] {
 
 browsed_market::browsed_market(const std::vector<endpoint>& to, std::size_t listings,
                                const std::function<void()>& on_sellers_ready)
-    : people_(sign_up_sellers(to.front(), seller_count)), listings_(listings) {
+    : people_(sign_up_sellers(to.front(), seller_count)),
+      buyers_(sign_up(to.front(), buyer_count)),
+      listings_(listings) {
   std::vector<double> weights;
   for (const std::string start : {"ba", "ko", "mi", "ru", "te", "lo", "sa", "vi"})
     for (const auto* middle : {"nd", "rk", "lm", "st", "mp"})
@@ -80,8 +84,8 @@ browsed_market::browsed_market(const std::vector<endpoint>& to, std::size_t list
     auto body = R"({"title":")" + words(5, ' ');
     body += R"(","description":")" + words(30, ' ') + R"(","images":[")" +
             photos_[number % seller_count] +
-            R"("],"category":"bikes.city","condition":"good","quantity":1000000,)"
-            R"("price":{"amount":900,"currency":"EUR"}})";
+            R"("],"category":"bikes.city","condition":"good","quantity":1000000,"price":)" +
+            std::string(listing_price) + "}";
     return request{.method = "POST",
                    .path = "/v1/listings",
                    .token = people_[number % seller_count].token,
@@ -129,9 +133,7 @@ void browsed_market::ask_read(std::string& out) {
 }
 
 void browsed_market::ask_purchase(std::string& out) {
-  const auto listing = any_listing();
-  const auto buyer = (listing + 1 + random_() % (seller_count - 1)) % seller_count;
-  append(out, purchase_at_once(people_[buyer], listings_[listing]));
+  append(out, purchase_at_once(buyers_[purchases_++ % buyer_count], listings_[any_listing()]));
 }
 
 void browsed_market::ask_visit(std::string& out) {

@@ -1,6 +1,7 @@
 #pragma once
 /// A market with 240 sellers, whose listings have a photo and words of natural frequencies, and the
-/// requests of people who browse it. Each function appends one request.
+/// requests of people who browse it. Each function appends one request. All listings of a seller
+/// have one photo, so publishing and editing them needs a market `without_spam_holds`.
 
 #include <atomic>
 #include <future>
@@ -44,9 +45,11 @@ class browsed_market {
   std::vector<std::string> vocabulary_;
   std::discrete_distribution<std::size_t> frequencies_;
   std::vector<person> people_;
+  std::vector<person> buyers_;
   std::vector<std::string> photos_;
   std::vector<std::string> listings_;  ///< number n belongs to seller n % 240
   std::size_t visit_step_ = 0;
+  std::size_t purchases_ = 0;
 };
 
 /// Changes 20 of the newest listings each second, on a thread of its own.

@@ -34,7 +34,7 @@ class observed_bans {
       append(out, {.method = "POST",
                    .path = "/v1/admin/users/" + target.id + "/ban",
                    .token = moderator_.token,
-                   .body = R"({"reason":"spam"})"});
+                   .body = R"({"reason":"spam","reference":"Terms, section 4"})"});
     } else {
       return load_.ask(connection, out);
     }
@@ -73,10 +73,7 @@ void measure_cluster_ban(const settings& all, report& into) {
   const auto& first = nodes.nodes().front();
   const chat_market market(first.http);
   chat_load load(market.rooms);
-  const auto moderator = sign_up(first.http, 1).front();
-  send_once(first.admin, {.method = "PUT",
-                          .path = "/admin/users/" + moderator.id + "/roles",
-                          .body = R"({"roles":["moderator"]})"});
+  const auto moderator = sign_up_staff(nodes.admin(), nodes.endpoints(), "moderator");
   observed_bans bans(moderator, sign_up(first.http, ban_count), load.requests());
   const auto run =
       run_load(nodes.endpoints(), {.connections = connection_count},

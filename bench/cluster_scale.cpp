@@ -12,6 +12,7 @@
 #include "bench/browsed_market.hpp"
 #include "bench/chat_load.hpp"
 #include "bench/local_nodes.hpp"
+#include "bench/market_settings.hpp"
 #include "bench/processor_quota.hpp"
 
 namespace resalehub::bench {
@@ -95,10 +96,12 @@ void measure_loads(const settings& all, std::size_t count, std::vector<scaled_lo
   throttled.options.emplace_back("cluster.tick_ms=200");  // a throttled node answers late
   const work_directory place(all.directory);
   const local_nodes nodes(throttled, place.path(), count);
+  change_settings(nodes, without_spam_holds);
   browsed_market market(nodes.endpoints(), std::min(all.listings, listings_max));
   const chat_market rooms(nodes.endpoints().front());
   chat_load chat(rooms.rooms);
   for (auto& load : loads) {
+    change_settings(nodes, load.has_changes ? without_spam_holds : with_spam_holds);
     const auto requests =
         load.ask == nullptr ? chat.requests() : repeat_requests(std::bind_front(load.ask, &market));
     wait_until_quiet(nodes);
@@ -161,6 +164,7 @@ void measure_cluster_scale(const settings& all, report& into) {
 void measure_cluster_copies(const settings& all, report& into) {
   const work_directory place(all.directory);
   const local_nodes nodes(all, place.path(), large_cluster);
+  change_settings(nodes, without_spam_holds);
   const auto endpoints = nodes.endpoints();
   const auto listings = std::min(all.listings, listings_max);
   wait_until_quiet(nodes);

@@ -25,12 +25,9 @@ struct measured_shop {
 
 std::string call_consumer(const server& node, std::string_view method, const std::string& action,
                           std::string body) {
-  auto response = send_once(
+  return send_accepted(
       node.admin(),
       {.method = method, .path = "/admin/consumers/stalled" + action, .body = std::move(body)});
-  if (!response.starts_with("HTTP/1.1 2"))
-    throw std::runtime_error("a consumer's request failed: " + response);
-  return response;
 }
 
 }  // namespace

@@ -22,6 +22,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "tests" / "
 
 from harness.advertising import send_file, wait_for_job
 from harness.node import Node
+from harness.safeguards import lift
 from harness.story import Market, Person, euros
 from harness.waiting import wait_until
 
@@ -114,6 +115,7 @@ def main() -> int:
         for language in settings["languages"]:
             language["synonyms"] = []
         market.operator().put("/admin/market", settings).expect(200)
+        lift(node, "spam_holds")  # one seller publishes the ads of thousands
         seller = market.seller()
         publish(seller, ads)
         for word in common + arguments.word:

@@ -7,6 +7,7 @@
 
 #include "bench/benchmarks.hpp"
 #include "bench/browsed_market.hpp"
+#include "bench/market_settings.hpp"
 
 namespace resalehub::bench {
 namespace {
@@ -35,6 +36,7 @@ void measure_front_page(const settings& all, report& into) {
   const work_directory data(all.directory);
   const work_directory files(all.directory);
   const server node(all, data.path());
+  change_settings(node, without_spam_holds);
   browsed_market market(node.endpoints(), std::min(all.listings, listings_max));
   wait_until_quiet(node);
   const auto visits = repeat_requests([&](std::string& out) { market.ask_front_page(out); });

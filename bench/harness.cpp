@@ -8,6 +8,8 @@
 #include <stdexcept>
 #include <thread>
 
+#include "bench/market_settings.hpp"
+
 namespace resalehub::bench {
 namespace {
 
@@ -53,6 +55,7 @@ server::server(const settings& all, const std::filesystem::path& data,
       log_(data / "server.log"),
       process_(with_ports(command_line(all, data, options), http_, admin_), log_) {
   wait_until_ready();
+  change_settings(*this, unlimited_sign_ups);
 }
 
 void server::wait_until_ready() {
@@ -242,6 +245,13 @@ std::string send_once(const endpoint& to, const request& what) {
                     },
                 .connections = 1});
   return answered;
+}
+
+std::string send_accepted(const endpoint& to, const request& what) {
+  auto response = send_once(to, what);
+  if (!response.starts_with("HTTP/1.1 2"))
+    throw std::runtime_error(std::string(what.method) + ' ' + what.path + " failed: " + response);
+  return response;
 }
 
 }  // namespace resalehub::bench

@@ -1,7 +1,7 @@
 #pragma once
 /// The common parts of all benchmarks: settings, a server process with a temporary directory,
-/// requests to it, and what they cost. The server is the production program; only options raise its
-/// limits.
+/// requests to it, and what they cost. The server is the production program with its safeguards.
+/// Options raise its rate limits, and it asks for no proof of work.
 
 #include <cstdint>
 #include <filesystem>
@@ -129,5 +129,7 @@ struct request_list {
 load_outcome send_all(const endpoint& to, const request_list& what);
 /// Sends one request and returns the response with its headers.
 std::string send_once(const endpoint& to, const request& what);
+/// The same, but throws unless the request succeeds.
+std::string send_accepted(const endpoint& to, const request& what);
 
 }  // namespace resalehub::bench

@@ -8,7 +8,6 @@
 namespace resalehub::bench {
 namespace {
 
-constexpr std::size_t buyers = 32;
 constexpr std::size_t many_listings = 1'000;
 constexpr double floor_ratio = 0.8;
 constexpr double holds_per_second_of_measuring = 2'000;  ///< so that --seconds decides the duration
@@ -20,10 +19,14 @@ struct side {
   std::uint64_t answers = 0;
 };
 
-void hold_all(const server& node, const std::vector<owned>& checkouts, side& into) {
+void hold_all(const server& node, std::size_t count, const std::vector<std::string>& listings,
+              side& into) {
+  const unpaid_checkouts started(node.http(), count, listings);
+  wait_until_quiet(node);
   into.before += usage_of(node);
-  const auto run = reserve_all(node.http(), checkouts);
+  const auto run = reserve_all(node.http(), started.checkouts);
   into.after += usage_of(node);
+  started.cancel_all(node.http());
   into.per_s.push_back(run.per_s());
   into.latency.add(run.latency);
   into.answers += run.all_answers;
@@ -43,7 +46,6 @@ void measure_hot(const settings& all, report& into) {
   const server node(all, place.path());
   const auto& http = node.http();
   const auto seller = sign_up_seller(http);
-  const auto people = sign_up(http, buyers);
   const auto many = publish_listings(http, seller, {.listings = many_listings});
   const auto count = static_cast<std::size_t>(all.seconds * holds_per_second_of_measuring);
 
@@ -52,8 +54,8 @@ void measure_hot(const settings& all, report& into) {
     all.take_turn();
     // A new listing in each round, so that none has reservations at the start.
     const auto one = publish_listings(http, seller, {.listings = 1});
-    hold_all(node, start_checkouts(http, count, people, many), spread);
-    hold_all(node, start_checkouts(http, count, people, one), hot);
+    hold_all(node, count, many, spread);
+    hold_all(node, count, one, hot);
   }
   auto ceiling = figure_of("hot.spread", spread);
   auto found = figure_of("hot.one_listing", hot);

@@ -95,7 +95,7 @@ class load_run {
       : script_(what), epoll_(::epoll_create1(EPOLL_CLOEXEC)) {
     clients_.reserve(plan.connections);
     for (std::size_t i = 0; i < plan.connections; ++i) {
-      clients_.emplace_back(connect_to(to[i % to.size()]));
+      clients_.emplace_back(connect_to(to[i % to.size()], plan.client_address));
       epoll_event event{.events = EPOLLIN, .data = {.u64 = i}};
       ::epoll_ctl(epoll_, EPOLL_CTL_ADD, clients_.back().socket(), &event);
     }

@@ -55,6 +55,8 @@ struct load_plan {
   double warm_up_s = 0;   ///< at the start, not counted
   double measured_s = 0;  ///< 0: until all requests are answered
   double per_s = 0;       ///< if not 0, the connections take turns at sending requests at this rate
+  /// The IPv4 address of the client. With 0, the kernel chooses one.
+  std::uint32_t client_address = 0;
 };
 
 struct load_outcome {

@@ -12,6 +12,8 @@
 #include <stdexcept>
 #include <thread>
 
+#include "bench/market_settings.hpp"
+
 namespace resalehub::bench {
 namespace {
 
@@ -103,6 +105,7 @@ local_nodes::local_nodes(const settings& all, const std::filesystem::path& place
       printed);
   read_nodes_from(up, printed);
   wait_until_balanced();
+  change_settings(*this, unlimited_sign_ups);
 }
 
 local_nodes::~local_nodes() {

@@ -28,6 +28,8 @@ class local_nodes {
   ~local_nodes();
 
   const std::vector<local_process>& nodes() const { return nodes_; }
+  /// The admin listener of the first node.
+  const endpoint& admin() const { return nodes_.front().admin; }
   /// The public HTTP endpoints.
   std::vector<endpoint> endpoints() const;
   std::vector<endpoint> endpoints_without(std::size_t which) const;

@@ -7,9 +7,13 @@
 #include <utility>
 
 #include "base/text.hpp"
+#include "bench/market_settings.hpp"
 
 namespace resalehub::bench {
 namespace {
+
+/// A buyer's further reservations would also count for the network address that all buyers share.
+constexpr std::size_t reservations_per_buyer = 3;
 
 Bytef* bytes_of(std::string& text) { return reinterpret_cast<Bytef*>(text.data()); }
 
@@ -110,6 +114,23 @@ std::vector<person> sign_up_sellers(const endpoint& to, std::size_t count) {
 
 person sign_up_seller(const endpoint& to) { return sign_up_sellers(to, 1).front(); }
 
+person sign_up_staff(const endpoint& admin, const std::vector<endpoint>& nodes,
+                     const std::string& role) {
+  change_settings(admin, nodes, without_second_factor);
+  auto hired = sign_up(nodes.front(), 1).front();
+  send_accepted(admin, {.method = "PUT",
+                        .path = "/admin/users/" + hired.id + "/roles",
+                        .body = R"({"roles":[")" + role + R"("]})"});
+  return hired;
+}
+
+void prove_identity(const endpoint& to, const person& who) {
+  send_accepted(to, {.method = "POST",
+                     .path = "/v1/auth/reauthenticate",
+                     .token = who.token,
+                     .body = R"({"current_password":"correct horse battery"})"});
+}
+
 std::vector<std::string> make_tickets(const endpoint& to, const person& who, std::size_t count) {
   std::vector<std::string> tickets(count);
   send_all(to, {.count = count,
@@ -129,14 +150,15 @@ std::vector<std::string> make_tickets(const endpoint& to, const person& who, std
 }
 
 request listing_creation(const person& seller, std::int64_t quantity) {
+  static std::size_t created = 0;
+  const auto model = std::to_string(++created);
   return {.method = "POST",
           .path = "/v1/listings",
           .token = seller.token,
-          .body = R"({"title":"Blue bicycle","description":"Seven gears, a basket, one owner, )"
-                  R"(kept dry. The bell rings, the lights shine, the tyres are new.",)"
-                  R"("category":"bikes","condition":"good","price":{"amount":4500,)"
-                  R"("currency":"EUR"},"quantity":)" +
-                  std::to_string(quantity) + "}",
+          .body = R"({"title":"Blue bicycle )" + model + R"(","description":"Model )" + model +
+                  R"( with seven gears and a basket. The bell rings, the lights shine, the tyres )"
+                  R"(are new.","category":"bikes","condition":"good","price":)" +
+                  std::string(listing_price) + R"(,"quantity":)" + std::to_string(quantity) + "}",
           .keyed = true};
 }
 
@@ -237,6 +259,22 @@ load_outcome reserve_all(const endpoint& to, const std::vector<owned>& checkouts
                                             .keyed = true};
                            },
                        .take = [](std::size_t, const reply& answer) { expect(answer, 200); }});
+}
+
+unpaid_checkouts::unpaid_checkouts(const endpoint& to, std::size_t count,
+                                   const std::vector<std::string>& listings)
+    : buyers(sign_up(to, count / reservations_per_buyer + 1)),
+      checkouts(start_checkouts(to, count, buyers, listings)) {}
+
+void unpaid_checkouts::cancel_all(const endpoint& to) const {
+  send_all(to, {.count = checkouts.size(),
+                .at =
+                    [&](std::size_t which) {
+                      return request{.method = "DELETE",
+                                     .path = "/v1/checkouts/" + checkouts[which].id,
+                                     .token = checkouts[which].owner->token};
+                    },
+                .take = [](std::size_t, const reply& answer) { expect(answer, 200); }});
 }
 
 }  // namespace resalehub::bench

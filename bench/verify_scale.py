@@ -47,6 +47,15 @@ class Node:
         with urllib.request.urlopen(f"http://{self.admin}{path}") as response:
             return bytes(response.read())
 
+    def lift_form_limit(self) -> None:
+        """All people sign up from one address, and a proof of work would take each a second."""
+        settings = json.loads(self.get("/admin/market"))
+        settings["safeguards"] = (settings["safeguards"] or {}) | {"forms_per_hour": 10**6}
+        saving = urllib.request.Request(
+            f"http://{self.admin}/admin/market", json.dumps(settings).encode(),
+            {"Content-Type": "application/json"}, method="PUT")
+        urllib.request.urlopen(saving).close()
+
     def peak_mib(self) -> float:
         status = pathlib.Path(f"/proc/{self.pid}/status").read_text()
         return int(status.split("VmHWM:")[1].split()[0]) / 1024
@@ -78,6 +87,7 @@ def running_node(arguments: argparse.Namespace, folder: pathlib.Path) -> Iterato
                 node.get("/readyz")
                 break
             time.sleep(0.1)
+        node.lift_form_limit()
         yield node
     finally:
         process.terminate()

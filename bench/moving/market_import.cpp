@@ -149,17 +149,10 @@ void check_market(const settings& all, const std::filesystem::path& place,
   if (verify.wait_for_end() != 0)
     throw std::runtime_error("verify has failed:\n" + text_of(place / "verify.log"));
 
-  const auto owner = sign_up(node.http, 1).front();
-  send_all(node.admin, {.count = 1,
-                        .at =
-                            [&](std::size_t) {
-                              return request{.method = "PUT",
-                                             .path = "/admin/users/" + owner.id + "/roles",
-                                             .body = R"({"roles":["administrator"]})"};
-                            },
-                        .take = [](std::size_t, const reply& answer) { expect(answer, 200); }});
+  const auto owner = sign_up_staff(node.admin, cluster.endpoints(), "administrator");
   wait_until_quiet(cluster);
   const auto expect_count = [&](const char* list, std::string_view prefix, std::size_t wanted) {
+    prove_identity(node.http, owner);
     if (const auto found = count_exported(node.http, owner, list, prefix); found != wanted)
       throw std::runtime_error("the export has " + std::to_string(found) + " " + list + ", not " +
                                std::to_string(wanted));

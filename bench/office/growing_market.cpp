@@ -13,7 +13,8 @@
 #include <utility>
 
 #include "bench/benchmarks.hpp"
-#include "bench/test_data.hpp"
+#include "bench/market_settings.hpp"
+#include "bench/shoppers.hpp"
 
 namespace resalehub::bench {
 namespace {
@@ -83,12 +84,8 @@ void grow(const server& node, growing_market& market, std::size_t orders) {
   send_all(to, {.count = count,
                 .at =
                     [&](std::size_t n) {
-                      auto purchase = post(
-                          buyers[n % buyers.size()], "/v1/checkouts",
-                          R"({"listing_id":")" + listings[n % listings.size()] +
-                              R"(","quantity":1,"complete":{"payment_method":"pm_card_visa"}})");
-                      purchase.keyed = true;
-                      return purchase;
+                      return purchase_at_once(buyers[n % buyers.size()],
+                                              listings[n % listings.size()]);
                     },
                 .take =
                     [&](std::size_t n, const reply& answer) {
@@ -172,6 +169,7 @@ export_costs export_orders(const server& node, const growing_market& market) {
   const auto resident_mib = [&] {
     return static_cast<double>(resident_bytes(node.id())) / mebibyte;
   };
+  prove_identity(node.http(), market.owner);
   export_costs costs{.before_mib = resident_mib()};
   const auto start_ns = now_ns();
   const int socket = connect_to(node.http());
@@ -204,15 +202,12 @@ struct office_costs {
 office_costs measure_size(const settings& all, const work_directory& place, growing_market& market,
                           std::size_t orders) {
   {
-    const server node(all, place.path(), {"orders.hold_until_completed=false"});
-    if (market.orders == 0) {
-      market.owner = sign_up(node.http(), 1).front();
-      send_each(node.admin(), 1, [&](std::size_t) {
-        return request{.method = "PUT",
-                       .path = "/admin/users/" + market.owner.id + "/roles",
-                       .body = R"({"roles":["administrator"]})"};
-      });
-    }
+    // The list of payouts needs sellers who are paid on the day of their first sale.
+    const server node(all, place.path(),
+                      {"orders.hold_until_completed=false", "payouts.first_sales_hold_ms=0"});
+    change_settings(node, R"({"safeguards":{"payout_checks":false}})");
+    if (market.orders == 0)
+      market.owner = sign_up_staff(node.admin(), node.endpoints(), "administrator");
     grow(node, market, orders);
   }
   office_costs costs;
