@@ -120,6 +120,14 @@ def solve_challenge(challenge: dict) -> str:
     return base64.b64encode(payload.encode()).decode()
 
 
+def is_playground(admin: str) -> bool:
+    """Returns false if the admin listener wants a token, or if the market has its own staff. Such a
+    market keeps its settings, and must not get staff whose password everybody knows."""
+    staff = Client(admin).call("GET", "/admin/users")
+    return staff.status != 401 and all((one["email"] or "").endswith("@demo.example")
+                                       for one in staff.expect(200)["data"])
+
+
 class Shop:
     def __init__(self, address):
         self.address = address
@@ -139,12 +147,15 @@ class Shop:
         while True:
             response = self.threads.client.call(method, path, body, token=token,
                                                 key=key and quote(f"demo: {key}"), **more)
+            refusal = response.status == 403 and response.expect(403)["code"]
             if response.status == 401 and person in self.refresh_tokens:
                 token = self.refresh(person)
-            elif (response.status == 403 and "headers" not in more
-                  and response.expect(403)["code"] == "work_required"):
+            elif refusal == "work_required" and "headers" not in more:
                 challenge = self.send(None, "GET", "/v1/challenge")
                 more["headers"] = {"Altcha": solve_challenge(challenge)}
+            elif refusal == "proof_required":
+                self.post(person, "/v1/auth/reauthenticate", {"current_password": PASSWORD},
+                          statuses=(204,))
             elif response.status == 429:
                 time.sleep(int(response.headers["Retry-After"]))
             else:
@@ -192,41 +203,31 @@ class Shop:
             self.post(name, "/v1/auth/otp/verify", {"otp_id": sent["otp_id"], "code": codes[0]})
 
     def hire(self, admin, name, display_name, role):
-        """Returns false if the admin listener wants a token, or if the market has its own staff.
-        Such a node is no playground, and must not get staff whose password everybody knows."""
-        operator = Client(admin)
-        staff = operator.call("GET", "/admin/users")
-        if staff.status == 401 or any(not (one["email"] or "").endswith("@demo.example")
-                                      for one in staff.expect(200)["data"]):
-            return False
         self.sign_up(name, display_name)
         path = f"/admin/users/{self.send(name, 'GET', '/v1/me')['id']}/roles"
-        operator.call("PUT", path, {"roles": [role]}).expect(200)
-        return True
+        Client(admin).call("PUT", path, {"roles": [role]}).expect(200)
+
+    def needs_second_factor(self) -> bool:
+        return self.send(None, "GET", "/v1/market/storefront")["safeguards"]["staff_second_factor"]
 
     def has_owner(self):
         return "admin" in self.tokens
 
-    def set_up_market(self):
+    def set_up_market(self, admin):
         """Saves the demo's settings, unless somebody has saved settings before. Returns whether it
         has saved them."""
-        current = Client(self.address).call("GET", "/v1/market")
+        operator = Client(admin)
+        current = operator.call("GET", "/admin/market")
         if current.headers["ETag"] != '"v0"':
             return False
         settings = current.expect(200) | read_toml("market.toml")
         file = (DRAWINGS / "bikes.png").read_bytes()
-        banner = self.post("admin", "/v1/admin/market/pictures", file,
-                           headers={"Content-Type": "image/png"})
+        banner = operator.call("POST", "/admin/market/pictures", file,
+                               headers={"Content-Type": "image/png"}).expect(200, 201)
         settings["front_page"][2]["picture"] = banner["hash"]
-        self.send("admin", "PUT", "/v1/admin/market", settings, headers={"If-Match": '"v0"'})
+        operator.call("PUT", "/admin/market", settings, headers={"If-Match": '"v0"'}).expect(200)
+        wait_for(lambda: not self.needs_second_factor(), "the settings")
         return True
-
-    def turn_on_safeguards(self, admin):
-        """Staff need no second factor, so that a visitor gets in with the printed password."""
-        operator = Client(admin)
-        settings = operator.call("GET", "/admin/market").expect(200)
-        settings["safeguards"] = {"on": True, "staff_second_factor": False}
-        operator.call("PUT", "/admin/market", settings).expect(200)
 
     def feature(self, admin: str, title: str) -> None:
         """Turns the paid extras on, and buys a featured week for this listing."""

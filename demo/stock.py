@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 from demo import auctions, drawings, duties, history
 from demo.clock import Clock
-from demo.shop import DONE, PASSWORD, Shop, read_listings, read_toml
+from demo.shop import DONE, PASSWORD, Shop, is_playground, read_listings, read_toml
 
 CONNECTIONS = 8
 COUPON = {"code": "SPRING10", "percent_off": 10}
@@ -31,9 +31,11 @@ def stock(shop: Shop, admin: str | None, clock: Clock | None = None) -> None:
             list(threads.map(lambda row: function(**row), rows))
 
         list(threads.map(shop.sign_up, *zip(*people["people"].items(), strict=True)))
-        if admin and shop.hire(admin, *OWNER):
-            has_own_settings = shop.set_up_market()
-            shop.load_places()
+        if admin and is_playground(admin):
+            has_own_settings = shop.set_up_market(admin)
+            if not shop.needs_second_factor():
+                shop.hire(admin, *OWNER)
+                shop.load_places()
             shop.has_duties = shop.send(None, "GET", "/v1/market").get("duties") is not None
         list(threads.map(shop.add_address, *zip(*people["addresses"].items(), strict=True)))
         list(threads.map(shop.open_seller_account, {row["seller"] for row in listings}))
@@ -75,7 +77,6 @@ def stock(shop: Shop, admin: str | None, clock: Clock | None = None) -> None:
         duties.send_notices(shop)
     if admin and has_own_settings:
         shop.feature(admin, "Canon AE-1 with 50 mm lens")
-        shop.turn_on_safeguards(admin)
     shop.sign_up("visitor", "Visitor")
 
 
@@ -91,7 +92,7 @@ The shop is full: http://{address}
   aino@demo.example   sells: has listings, sales, a balance, and offers and questions to answer
   admin@demo.example  is the owner: changes look, fields and fees at http://{address}/owner
                       (like moderator@ and support@, only if the admin listener is open and
-                      the market has no staff of its own)
+                      the market has neither staff nor safeguards of its own)
                       Staff need no second factor in the demo. In a real market they do.
   password            {PASSWORD}
   coupon              {COUPON["code"]}, for Aino's items in a cart
