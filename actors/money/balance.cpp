@@ -638,9 +638,9 @@ constexpr std::string_view verified_email_tag = "verified_email";
 result<decision<event>> handle(const state& s, const pay_out&, const context& ctx) {
   if (!ctx.settings || !ctx.settings->has_real_money() || !has_format<10>(ctx.format))
     return start_payouts(s, false, ctx);
-  return decision<event>{.effects = {send_to(seller_of(ctx.self), user::check_verified_email{},
-                                             std::string{verified_email_tag})},
-                         .reply = empty_reply()};
+  return decision<event>{.reply = empty_reply(),
+                         .effects = {send_to(seller_of(ctx.self), user::check_verified_email{},
+                                             std::string{verified_email_tag})}};
 }
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
   if (c.tag != verified_email_tag) return alert_of_lost_chargeback(c, ctx);

@@ -2,7 +2,8 @@
 /// A seller's connected account at the payout provider. The seller enters their identity and bank
 /// details in the provider's own form, so this entity stores only the provider's verdict, and
 /// reports it to the seller's balance. The verdict is recorded only after checking that no
-/// suspended or banned person has used the seller's bank accounts (bank_account.hpp).
+/// suspended or banned person has used the seller's bank accounts (bank_account.hpp). After a
+/// password reset the details may be an intruder's, so the seller must confirm or discard them.
 
 #include <optional>
 #include <string>
@@ -25,6 +26,9 @@ inline std::string provider_index(std::string_view account_ref) {
 
 /// The only requirement of an account whose bank account has refused the seller.
 inline constexpr std::string_view other_bank_requirement = "other_bank_account";
+
+/// The requirement of an account whose details are older than the seller's latest password reset.
+inline constexpr std::string_view confirmation_requirement = "owner_confirmation";
 
 /// A bank account that has refused the seller, with the statement of reasons for that.
 struct bank_refused {
@@ -53,10 +57,11 @@ struct state {
   standing_notice standing = {};
   std::optional<money> minimum = {};  ///< the provider's smallest payout
   std::optional<bank_refused> refusal = {};
+  since_format<10, bool> awaits_confirmation = {};  ///< no payout goes to the account meanwhile
   static constexpr std::string_view packed_only_if_set[] = {"minimum", "refusal"};
 };
 RESALEHUB_DESCRIBE(state, seller, phase, schedule, account_ref, requirements, waiting, onboardings,
-                   reads, version, banks, standing, minimum, refusal)
+                   reads, version, banks, standing, minimum, refusal, awaits_confirmation)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -69,6 +74,19 @@ struct onboard {
   since_format<8, bool> is_private = {};
 };
 struct read_again {};  ///< Sent by the seller. The reply does not wait for the provider.
+/// Sent by the user entity after a password reset. The reply is empty.
+struct request_confirmation {
+  static constexpr std::uint32_t since_format = 10;
+};
+/// Sent by the seller: the details from before the password reset are their own.
+struct confirm_details {
+  static constexpr std::uint32_t since_format = 10;
+};
+/// Sent by the seller instead. The next onboarding creates another connected account, because an
+/// intruder could still sign in to this one at the provider.
+struct discard_details {
+  static constexpr std::uint32_t since_format = 10;
+};
 RESALEHUB_DESCRIBE(onboard, country, schedule, email, is_private)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -100,9 +118,12 @@ struct bank_added {
   bank_account::bank_account_id bank;
 };
 struct refusal_ended {};
+struct confirmation_requested {};
+struct details_confirmed {};
 using event = std::variant<link_requested, link_answered, connected, read_requested,
                            requirements_changed, activated, restricted, rejected, bank_added,
-                           standing_notice, closed, minimum_changed, bank_refused, refusal_ended>;
+                           standing_notice, closed, minimum_changed, bank_refused, refusal_ended,
+                           confirmation_requested, details_confirmed>;
 RESALEHUB_DESCRIBE(link_requested, seller, request, schedule)
 RESALEHUB_DESCRIBE(link_answered, is_announced)
 RESALEHUB_DESCRIBE(minimum_changed, minimum)
@@ -121,14 +142,16 @@ struct view {
   //! `closed`, an onboarding creates a new account.
   phase status;
   //! The provider's names of the missing details, such as `external_account`. `other_bank_account`
-  //! means that the market refuses the bank account.
+  //! means that the market refuses the bank account. `owner_confirmation` means that the details
+  //! are from before a password reset.
   std::vector<std::string> requirements;
   /// Never stored in the state.
   //! A link to the provider's form. Null except in the response to `POST
   //! /v1/me/seller/payout-account`.
   std::optional<payout_port::onboarding_link> onboarding = {};
   std::uint64_t version;  //!< Grows with each change of the account.
-  //! Has `onboard` if the seller can get a link to the form.
+  //! Has `onboard` if the seller can get a link to the form, and `confirm` and `discard` for
+  //! details from before a password reset.
   std::vector<std::string> allowed_actions;
   //! True if the next onboarding creates the account, which fixes its country.
   bool needs_country = false;
@@ -143,8 +166,9 @@ RESALEHUB_DESCRIBE(event_data, seller_id, status, requirements)
 
 RESALEHUB_PROTOCOL(
     payout_account_id, view,
-    command_list<client_reply<view, onboard, read_again>,
-                 no_reply<psp::refresh, receive_answer, standing_notice, restriction::lift>>,
+    command_list<client_reply<view, onboard, read_again, confirm_details, discard_details>,
+                 no_reply<psp::refresh, receive_answer, standing_notice, restriction::lift,
+                          request_confirmation>>,
     query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::payout_account

@@ -21,6 +21,7 @@
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/staff_list.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/integration/webhook_endpoint.hpp"
 #include "actors/market/legal_pages.hpp"
 #include "actors/market/market.hpp"
 #include "actors/membership/member_invitation.hpp"
@@ -219,6 +220,11 @@ decision_result handle(const state& s, const use_ticket& c, const context&) {
   return decision<event>{};
 }
 
+decision_result handle(const state& s, const confirm_epoch& c, const context&) {
+  if (c.epoch != s.sign_in.epoch) return session_ended_problem();
+  return decision<event>{};
+}
+
 // -- decide: profile, password, addresses ---------------------------------------------------------
 
 decision_result handle(const state& s, const edit& c, const context& ctx) {
@@ -378,6 +384,7 @@ RESALEHUB_SENDERS(
     sent<merge_guest_cart, adopt_cart>{sent_by::entity<cart_id>},
     sent<note_completed_order>{sent_by::entity<order_id>},
     sent<confirm_viewer>{sent_by::entity<wishlist::wishlist_id, saved_searches::saved_searches_id>},
+    sent<confirm_epoch>{sent_by::entity<webhook_endpoint::endpoint_id>},
     sent<count_review>{sent_by::entity<review_id>},
     sent<moderation::verdict>{sent_by::entity<moderation::case_id>},
     sent<erase_person>{sent_by::self | sent_by::entity<deletion_id>},

@@ -366,6 +366,13 @@ RESALEHUB_DESCRIBE(open_cart, main_currency)
 struct close_cart {
   resalehub::cart_id cart_id;
 };
+/// Sent by a webhook endpoint that was activated with the credentials of this `epoch`. Refused with
+/// session_revoked if they have changed since.
+struct confirm_epoch {
+  std::uint64_t epoch;
+  static constexpr std::uint32_t since_format = 10;
+};
+RESALEHUB_DESCRIBE(confirm_epoch, epoch)
 RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in, name_screening,
                    invitation)
 RESALEHUB_DESCRIBE(open_session, client, merge, evidence)
@@ -478,9 +485,9 @@ using event = boost::mp11::mp_push_front<
     registration_refused, session_opened, session_refreshed, session_ended, session_revoked,
     seller_opened, cart_opened, cart_closed, edited, password_changed, address_saved,
     address_removed, avatar_set, roles_set, standing_set, key_saved, key_revoked, key_used,
-    review_counted, anonymized, name_moderated, alerted, kind_declared, adopted, adoption_completed,
-    adopted_as_deleted, merged, seller_adopted, first_order_completed, invitations_set,
-    vat_confirmation_set, membership_changed, trial_orders_forgotten>;
+    suspension_repeated, review_counted, anonymized, name_moderated, alerted, kind_declared,
+    adopted, adoption_completed, adopted_as_deleted, merged, seller_adopted, first_order_completed,
+    invitations_set, vat_confirmation_set, membership_changed, trial_orders_forgotten>;
 RESALEHUB_DESCRIBE(adopted, id, account, waiting, first_version)
 RESALEHUB_DESCRIBE(adopted_as_deleted, id)
 RESALEHUB_DESCRIBE(merged, into)
@@ -679,12 +686,12 @@ RESALEHUB_PROTOCOL(
         internal_reply<ended_sessions, change_password>,
         no_reply<end_session, close_cart, receive_answer, use_ticket, remove_address,
                  merge_guest_cart, revoke_key, note_key_use, count_review, erase_person,
-                 moderation::verdict, check_standing, remove_identifier, set_two_steps,
-                 remove_passkey, reset_password, rehash_password, note_export, alert, adopt,
-                 adopt_deleted, adopt_into, adopt_seller, adopt_cart, add_app, remove_app,
+                 moderation::verdict, check_standing, check_verified_email, remove_identifier,
+                 set_two_steps, remove_passkey, reset_password, rehash_password, note_export, alert,
+                 adopt, adopt_deleted, adopt_into, adopt_seller, adopt_cart, add_app, remove_app,
                  prove_app_code, prove_passkey, reset_factors, allow_enrolment, report_change,
                  note_completed_order, end_invitation, confirm_viewer, redeem_invitation,
-                 take_role>,
+                 confirm_epoch, take_role>,
         internal_reply<staff_invitation, invite_staff>,
         internal_reply<member_profile, request_membership, join_by_invitation, decide_membership>>,
     query_list<

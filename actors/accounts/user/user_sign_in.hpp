@@ -136,9 +136,13 @@ struct rehash_password {
   std::uint64_t epoch;
   std::string password_hash;
 };
+/// Sent by the user's balance. The reply is empty, or not_verified.
+struct check_verified_email {
+  static constexpr std::uint32_t since_format = 10;
+};
 using sign_in_command =
     std::variant<set_identifier, remove_identifier, prove_identity, set_two_steps, add_passkey,
-                 remove_passkey, reset_password, rehash_password>;
+                 remove_passkey, reset_password, rehash_password, check_verified_email>;
 RESALEHUB_DESCRIBE(remove_identifier, session, which, payout_hold_ms)
 RESALEHUB_DESCRIBE(prove_identity, session, epoch, verifies_email)
 RESALEHUB_DESCRIBE(set_two_steps, session, is_enabled)

@@ -8,6 +8,7 @@
 #include "actors/community/inbox.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/money/balance.hpp"
+#include "actors/money/payout_account.hpp"
 
 namespace resalehub::user {
 
@@ -122,6 +123,9 @@ result<decision<event>> decide_sign_in(const state& s, const reset_password& c,
   release_identifier(s, identifier::provider, ctx, d);
   d.effects.push_back(report_contact(s, d.events));
   protect_account(s, c.payout_hold_ms, ctx, d);
+  if (s.is_seller && has_format<10>(ctx.format))
+    d.effects.push_back(
+        send_to(payout_account::derive_id(s.id), payout_account::request_confirmation{}));
   return d;
 }
 
@@ -129,6 +133,13 @@ result<decision<event>> decide_sign_in(const state& s, const rehash_password& c,
   decision<event> d;
   if (c.epoch == s.sign_in.epoch) d.events = {password_rehashed{c.password_hash}};
   return d;
+}
+
+result<decision<event>> decide_sign_in(const state& s, const check_verified_email&,
+                                       const context&) {
+  if (!s.sign_in.is_email_verified)
+    return problem{code::not_verified, "the e-mail address is not verified"};
+  return decision<event>{.reply = empty_reply()};
 }
 
 // -- apply ----------------------------------------------------------------------------------------

@@ -101,6 +101,23 @@ TEST_CASE("a ban reaches a bank account that is added before or after it", "[led
   checking_bank().when(nth<user_id>(2), ban).refused(code::not_found);
 }
 
+TEST_CASE("details from before a password reset wait for their owner", "[ledger]") {
+  entity{self}.when(ann, request_confirmation{}).then();
+  auto account =
+      at_provider().after(self, psp::refresh{}).after(self, answer_to("read/1", enabled));
+  account.when(ann, discard_details{}).refused(code::invalid_transition);
+  account.when(nth<user_id>(2), request_confirmation{}).refused(code::not_found);
+
+  account.after(ann, request_confirmation{});
+  CHECK(view_of(account.state(), ann).status == phase::restricted);
+  account.when(ann, request_confirmation{}).then();
+  account.when(nth<user_id>(2), confirm_details{}).refused(code::not_found);
+  account.when(nth<user_id>(2), discard_details{}).refused(code::not_found);
+  account.when(ann, confirm_details{}).then(details_confirmed{});
+  CHECK(account.after(ann, discard_details{}).state().account_ref.empty());
+  CHECK(!account.state().awaits_confirmation);
+}
+
 TEST_CASE("a closed payout account is replaced at the next onboarding", "[ledger]") {
   auto account = at_provider().after(self, psp::refresh{});
   const auto closure = account.when(self, answer_to("read/1", gone));

@@ -63,7 +63,13 @@ function ProviderAccount({ step }: { step: string | null }) {
       {({ status, requirements, allowed_actions, needs_country }) => (
         <section className="payout-account">
           <h2>{t.account}</h2>
-          <p role="status">{requirements.includes('other_bank_account') ? t.otherBank : t.accountStatuses[status]}</p>
+          <p role="status">
+            {allowed_actions.includes('discard')
+              ? t.confirmFirst
+              : requirements.includes('other_bank_account')
+                ? t.otherBank
+                : t.accountStatuses[status]}
+          </p>
           {allowed_actions.includes('onboard') &&
             !mustVerify &&
             (needs_country ? (
@@ -81,14 +87,41 @@ function ProviderAccount({ step }: { step: string | null }) {
                 isPending={onboard.isPending}
                 onPress={() => run(undefined)}
               >
-                {status === 'active' ? t.changeAccount : t.setUp}
+                {allowed_actions.includes('discard') ? t.showDetails : status === 'active' ? t.changeAccount : t.setUp}
               </Button>
             ))}
+          {allowed_actions.includes('discard') && <EarlierDetails />}
           <ProblemNote error={onboard.error}>{isRefused ? t.refused : undefined}</ProblemNote>
           <EmailPrompt reason={mustVerify ? t.verifyFirst : undefined} />
         </section>
       )}
     </Load>
+  );
+}
+
+/** Asks whether the bank details from before a password reset are the seller's own. */
+function EarlierDetails() {
+  const t = useToolTexts().payouts;
+  const decide = useAction(async (step: 'confirm' | 'discard') => {
+    await bodyOf(api.POST(`/v1/me/seller/payout-account/${step}`));
+    await queryClient.invalidateQueries({ queryKey: ['money'] });
+  });
+  return (
+    <>
+      <div className="buttons">
+        {(['confirm', 'discard'] as const).map((step) => (
+          <Button
+            key={step}
+            kind="secondary"
+            isPending={decide.isPending && decide.input === step}
+            onPress={() => decide.run(step)}
+          >
+            {t.earlierDetails[step]}
+          </Button>
+        ))}
+      </div>
+      <ProblemNote error={decide.error} />
+    </>
   );
 }
 
