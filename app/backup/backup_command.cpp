@@ -113,13 +113,11 @@ result<std::string> backup_command::restore(const backup_location& location,
   const auto& newest = intact ? intact->manifest : chain.back();
   source.market.generation = next_generation(newest.source, ports_.clock.now());
   TRY(erasures, make_later_erasures(location, newest, chain));
-  // The scripts of a market that has never run this version may expect a restore to serve at once.
-  const bool is_isolated = !newest.source.node.empty() || *options_.safeguards_enabled;
   const cluster_seed seed{.source = source,
                           .restore = restore_record{.moment = source.moment,
                                                     .restored_at = ports_.clock.now(),
                                                     .source_cluster = source.cluster,
-                                                    .is_isolated = is_isolated},
+                                                    .is_isolated = true},
                           .import_rows = [&](state_store& state) {
                             auto read = location.read_chunks(
                                 chain, [&](std::string_view rows) { state.import_rows(rows); });
@@ -129,11 +127,7 @@ result<std::string> backup_command::restore(const backup_location& location,
   TRY_VOID(create_cluster(seed, options_, ports_.entropy));
   return "restored the backup of " + to_rfc3339(source.moment) +
          "; start the first node with --data-dir " + *options_.data_dir + "\n" +
-         (is_isolated ? std::string{copy_advice}
-                      : "Only an older version has written these backups, so the market will send "
-                        "messages and delete pictures at once. For a rehearsal, restore again with "
-                        "--safeguards.enabled=true.\n" +
-                            std::string{paused_money_advice});
+         std::string{copy_advice};
 }
 
 /// Returns outbox rows that erase the accounts which were erased between `restored` and the newest
