@@ -82,7 +82,7 @@ problem admin_client::explain(problem refusal, const admin_request& request) {
   if (refusal.status() == 401 && options_.token.empty())
     refusal.detail =
         "The node wants its admin.token: use sudo on its server, or pass --config or --token "
-        "file:PATH.";
+        "file:PATH. Without that option, the token is in the file admin-token of its data_dir.";
   if (refusal.code != code::shard_unavailable || request.path == "/readyz") return refusal;
   // Only /readyz knows which nodes are missing.
   if (const auto ready = send({"GET", "/readyz", ""}); !ready)
@@ -329,8 +329,7 @@ result<parsed_json<move_summary>> admin_client::start_split(std::uint32_t partit
   TRY(all, partitions());
   split_body body;  // `send` may repeat the request at another node
   for (const auto& one : all.value)
-    if (const auto slots = one.slots.value_or(0); one.partition == partition && slots >= 2)
-      body.slots.emplace().value = slots;
+    if (one.partition == partition && one.slots >= 2) body.slots.emplace().value = one.slots;
   return fetch<move_summary>(
       {"POST", "/admin/partitions/" + std::to_string(partition) + "/split", to_json(body)});
 }

@@ -21,9 +21,11 @@
 #include "app/format2/migrate_command.hpp"
 #include "app/health/damage.hpp"
 #include "app/health/doctor_bundle.hpp"
+#include "app/live_defaults.hpp"
 #include "app/start_checks.hpp"
 #include "cluster/network/reloadable_tls_context.hpp"
 #include "config/cores.hpp"
+#include "config/payment_keys.hpp"
 #include "gateway/server/http_server_settings.hpp"
 #include "storage/data_directory.hpp"
 #include "storage/health/directory_marks.hpp"
@@ -192,6 +194,19 @@ void diagnose_market(const start_report& start, diagnosis& out) {
                 "The next start compares the stored payments with the options, and records it.");
 }
 
+void diagnose_admin_token(const options& set, diagnosis& out) {
+  if (!set.admin_token->empty())
+    out.recommend(
+        true,
+        "admin token: " + (is_live_default(set.admin_token) ? created_token_path(*set.data_dir)
+                                                            : set.admin_token.source()),
+        {});
+  else if (has_live_payments(set))
+    out.recommend(false, "admin token: none",
+                  "Every user of this machine controls the market's money. Remove "
+                  "admin_without_token from allow_unsafe.");
+}
+
 void diagnose_backups(const options& set, const start_report& start, clock_port& clock,
                       diagnosis& out) {
   constexpr milliseconds manual_age_max = std::chrono::days{2};
@@ -250,10 +265,13 @@ int run_doctor(const command_line& line, const options& set, clock_port& clock,
   for (const auto& warning : start.warnings) out.recommend(false, warning, {});
   if (start.faults.empty()) out.require(true, "the checks of the start", {});
   diagnose_market(start, out);
+  diagnose_admin_token(set, out);
   // The owner's own choice is in the database, which a running node has locked.
-  out.recommend(*set.safeguards_enabled, "safeguards.enabled: " + set.safeguards_enabled.text(),
-                "Turn the safeguards on, with this option or at /owner/safeguards. A choice that "
-                "the owner has saved there counts instead of the option.");
+  if (has_live_payments(set)) out.recommend(true, "safeguards: on, because payments are live", {});
+  else
+    out.recommend(*set.safeguards_enabled, "safeguards.enabled: " + set.safeguards_enabled.text(),
+                  "Turn the safeguards on, with this option or at /owner/safeguards. A choice that "
+                  "the owner has saved there counts instead of the option.");
   diagnose_backups(set, start, clock, out);
   diagnose_disk(set, clock, out);
   diagnose_encryption(set, entropy, out);

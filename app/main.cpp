@@ -11,6 +11,7 @@
 #include "app/demo_command.hpp"
 #include "app/doctor_command.hpp"
 #include "app/format2/migrate_command.hpp"
+#include "app/live_defaults.hpp"
 #include "app/serve.hpp"
 #include "app/stop_signals.hpp"
 #include "app/system_ports.hpp"
@@ -42,8 +43,21 @@ std::optional<std::string> apply_config_file(ctl_options& ctl) {
     return error;
   if (!ctl.has_admin_flag) ctl.admin_address = host_and_port(*set.admin_address, set.admin_port);
   if (ctl.token.empty()) ctl.token = *set.admin_token;
+  if (ctl.token.empty()) ctl.token = read_created_token(*set.data_dir);
   if (ctl.tls.empty()) ctl.tls = admin_tls_files(set);
   return std::nullopt;
+}
+
+/// Without a file of options, `ctl` looks where `serve` would keep its data. That token is for this
+/// machine only.
+void find_created_token(ctl_options& ctl) {
+  const auto host = ctl.admin_address.substr(0, ctl.admin_address.rfind(':'));
+  const bool is_loopback =
+      host == "localhost" || host == "[::1]" ||
+      (host.starts_with("127.") && host.find_first_not_of("0123456789.") == std::string::npos);
+  if (!ctl.token.empty() || !is_loopback) return;
+  const char* data_dir = std::getenv("RESALEHUB_DATA_DIR");
+  ctl.token = read_created_token(data_dir != nullptr ? std::string{data_dir} : *options{}.data_dir);
 }
 
 /// On an installed server, the commands that work on its market need no --config. A command that
@@ -95,8 +109,8 @@ int run(int count, char** words) {
     case subcommand::market_convert_sharetribe:
       return sharetribe::convert_exports(line.sharetribe_files);
     case subcommand::ctl:
-      if (!line.ctl.config_file.empty())
-        if (const auto error = apply_config_file(line.ctl)) return print_error(*error);
+      if (line.ctl.config_file.empty()) find_created_token(line.ctl);
+      else if (const auto error = apply_config_file(line.ctl)) return print_error(*error);
       return run_ctl(line.ctl, clock, signals);
     case subcommand::cluster_recover:
     case subcommand::market_go_live:
@@ -120,6 +134,9 @@ int run(int count, char** words) {
       return signals.interrupted() ? 0 : print_error(resumed.problem().detail, exit_refused);
   if (const auto added = add_connected_services(set, entropy); !added)
     print_error("warning: the connected services are left out: " + added.problem().detail);
+  // `doctor` checks the options that the next start would have.
+  const bool may_create = line.chosen == subcommand::serve || line.chosen == subcommand::doctor;
+  add_live_defaults(set, may_create ? &entropy : nullptr);
   if (line.chosen == subcommand::config_explain)
     return print(line.explain_as_json ? options_as_json(set) : options_as_table(set));
   detect_cores(set);

@@ -395,8 +395,7 @@ void server::start_gateway(const secret_key& key) {
                             .trial = &trial_,
                             .read_delays = [this] { return node_->delays().read(); },
                             .disk = &*disk_watch_};
-  auto settings =
-      gateway_options_of(options_, node_->admin().local_view()->market.has_safe_defaults());
+  auto settings = gateway_options_of(options_);
   services_.add_provider_to(settings);
   gateway_ = std::make_unique<gateway>(std::move(settings), ports, key, executors);
   pushes_.target = &gateway_->pushes();

@@ -7,6 +7,7 @@
 #include "app/backup/backup_schedule.hpp"
 #include "app/backup/backup_store.hpp"
 #include "app/backup/trial_data.hpp"
+#include "app/live_defaults.hpp"
 #include "app/picture_bucket_owner.hpp"
 #include "base/log.hpp"
 #include "cluster/node/health/other_clusters.hpp"
@@ -68,6 +69,7 @@ class start_checker {
     check_services();
     check_carrier();
     check_faults();
+    if (is_going_live(options_, report_.identity)) check_backups();
     return std::move(report_.faults);
   }
 
@@ -102,6 +104,15 @@ class start_checker {
       report_.market = *id;
   }
 
+  /// An upgrade must not stop a market that runs, nor keep its nodes from joining. A node that
+  /// awaits the payment keys also lacks the other connected services.
+  bool refuses_unsafe_live_settings() const {
+    constexpr std::uint32_t first_checked_format = 10;
+    if (!has_live_payments(options_) || payment_keys_of(options_).are_awaited) return false;
+    return is_going_live(options_, report_.identity) ||
+           (report_.identity && report_.identity->market.first_format >= first_checked_format);
+  }
+
   void check_stage() {
     const bool is_production = *options_.stage == "production";
     const auto report = [this](const std::vector<std::string>& settings, bool is_refused) {
@@ -109,8 +120,10 @@ class start_checker {
         if (is_refused) report_.faults.push_back(one + ", or name it in allow_unsafe");
         else report_.warnings.push_back(one);
     };
-    report(find_unsafe_settings(options_), is_production);
-    report(find_unfinished_settings(options_), is_production && has_safe_defaults());
+    const bool is_strict = refuses_unsafe_live_settings();
+    if (is_going_live(options_, report_.identity)) report(find_go_live_obstacles(options_), true);
+    report(find_unsafe_settings(options_), is_strict || is_production);
+    report(find_unfinished_settings(options_), is_strict || (is_production && has_safe_defaults()));
     report(find_discouraged_settings(options_), false);
   }
 
@@ -210,14 +223,22 @@ class start_checker {
   }
 
   void check_backups() {
+    const bool is_allowed = is_allowed_unsafe(options_, "no_backups");
+    const bool is_required = !is_allowed && is_going_live(options_, report_.identity);
+    if (is_required && !find_go_live_obstacles(options_).empty()) return;  // a fault already
+    if (is_live_default(options_.backup_location))
+      report_.warnings.push_back("local_backups: the backups in " + *options_.backup_location +
+                                 " are lost with this disk; connect a bucket at /owner/services, "
+                                 "or set backup.location and backup.secret");
     if (options_.backup_location->empty()) {
-      if (*options_.stage != "development")
+      if (!is_allowed)
         report_.warnings.emplace_back(
             "no_backups: a lost disk loses the market; set backup.location and backup.secret");
       return;
     }
     if (const auto store = backup_store::open(options_, clock_, {}, {}); !store)
-      report_.warnings.push_back("no_backups: " + store.problem().detail);
+      (is_required ? report_.faults : report_.warnings)
+          .push_back("no_backups: " + store.problem().detail);
   }
 
   const options& options_;

@@ -21,7 +21,8 @@ struct start_report {
 /// Changes nothing, and works while a node uses data_dir.
 start_report check_start(const options& set, clock_port& clock, entropy_port& entropy);
 
-/// Returns those faults of `check_start` that another payment mode can cause. Any thread.
+/// Returns those faults of `check_start` that another payment mode can cause. Those of
+/// `find_go_live_obstacles` come first. Any thread.
 std::vector<std::string> find_faults_of_services(const options& set, clock_port& clock,
                                                  entropy_port& entropy);
 

@@ -18,6 +18,7 @@
 #include "app/child_process.hpp"
 #include "app/console.hpp"
 #include "app/format2/migrate_command.hpp"
+#include "app/live_defaults.hpp"
 #include "app/local_cluster.hpp"
 #include "app/owner_invitation.hpp"
 #include "base/described.hpp"
@@ -272,8 +273,9 @@ bool up_command::is_cluster_ready() const {
 }
 
 admin_client up_command::make_client(const node_process& process) const {
+  const auto token = options_.token.empty() ? read_created_token(process.node.dir) : options_.token;
   return admin_client{{.addresses = {process.node.admin},
-                       .token = options_.token,
+                       .token = token,
                        .tls = options_.tls,
                        .timeout = response_timeout}};
 }

@@ -7,8 +7,10 @@ namespace resalehub {
 constexpr auto browser_source = "the browser";
 
 bool is_set_by_operator(const any_option& one) {
-  return one.source() != "default" && !is_set_in_browser(one);
+  return one.source() != "default" && !is_set_in_browser(one) && !is_live_default(one);
 }
+
+bool is_live_default(const any_option& one) { return one.source() == live_default_source; }
 
 bool is_set_in_browser(const any_option& one) { return one.source() == browser_source; }
 
@@ -26,7 +28,8 @@ result<std::unique_ptr<const options>> with_browser_values(const options& base,
                                                            const option_values& values) {
   auto merged = std::make_unique<options>();
   for (std::size_t i = 0; i < base.all.size(); ++i)
-    if (is_set_by_operator(*base.all[i])) merged->all[i]->copy_from(*base.all[i]);
+    if (is_set_by_operator(*base.all[i]) || is_live_default(*base.all[i]))
+      merged->all[i]->copy_from(*base.all[i]);
   for (const auto& [name, text] : values) {
     const auto found = std::ranges::find(merged->all, name, &any_option::name);
     if (found == merged->all.end())

@@ -14,15 +14,19 @@ namespace resalehub {
 
 using option_values = std::map<std::string, std::string>;  ///< the text by the option's name
 
+/// The source of a value that a node with live payments has supplied (app/live_defaults.hpp).
+inline constexpr std::string_view live_default_source = "default with live payments";
+
 bool is_set_by_operator(const any_option& one);
+bool is_live_default(const any_option& one);
 /// An address for which this holds must pass the guard against private networks.
 bool is_set_in_browser(const any_option& one);
 /// Returns true if an option whose name starts with one of the prefixes has two values.
 bool options_differ(const options& one, const options& other,
                     std::initializer_list<std::string_view> prefixes);
 
-/// Returns the operator's options of `base` with the values. The prefix "file:" has no meaning in a
-/// value. Fails for an unknown name or an invalid text.
+/// Returns the operator's options and the live defaults of `base`, with the values. The prefix
+/// "file:" has no meaning in a value. Fails for an unknown name or an invalid text.
 result<std::unique_ptr<const options>> with_browser_values(const options& base,
                                                            const option_values& values);
 

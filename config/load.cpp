@@ -13,8 +13,6 @@ constexpr std::string_view environment_prefix = "RESALEHUB_";
 constexpr std::string_view environment_config = "RESALEHUB_CONFIG";
 constexpr std::string_view secret_file_prefix = "file:";
 constexpr std::string_view stages_table = "stages";
-/// The source of an admin.token that a flag contains. Only the stage development accepts that.
-constexpr std::string_view visible_token_source = "flag --admin.token, as text";
 
 any_option* find_option(const options& all, std::string_view name) {
   const auto found = std::find_if(all.all.begin(), all.all.end(),
@@ -184,10 +182,6 @@ std::vector<std::string> find_outdated_options(const options& all) {
   std::vector<std::string> warnings;
   if (all.admin_token.source() == visible_token_source)
     warnings.push_back(visible_secret_advice(all.admin_token));
-  for (const auto* one : all.all)
-    if (one->successor() != nullptr && one->source() != "default")
-      warnings.push_back(std::string{one->name()} + " (" + one->source() +
-                         ") is an old name; write " + std::string{one->successor()->name()});
   return warnings;
 }
 

@@ -13,6 +13,8 @@ namespace resalehub {
 
 /// The file of the Debian package and of `resalehub setup`.
 inline constexpr auto installed_config_file = "/etc/resalehub/node.toml";
+/// The source of an admin.token that a flag contains. Only the stage development accepts that.
+inline constexpr std::string_view visible_token_source = "flag --admin.token, as text";
 
 /// The options that were given on the command line; see app/command_line.hpp.
 struct flags {
@@ -30,8 +32,7 @@ struct flags {
 [[nodiscard]] std::optional<std::string> load_all_options(options& all, const flags& from,
                                                           const char* const* environment);
 
-/// Returns a warning for each option that was set in a way that only old configurations need, such
-/// as under an old name. It says what to write instead.
+/// Returns a warning if a flag contains the admin token itself. It says what to write instead.
 std::vector<std::string> find_outdated_options(const options& all);
 
 }  // namespace resalehub

@@ -546,7 +546,8 @@ struct options {
       "One-time codes that the whole cluster sends by SMS in a day."};
   option<bool> signup_require_code{
       all, "signup.require_code", false,
-      "Create an account only with a one-time code that was sent to its e-mail address."};
+      "Ask for the one-time code of a sign-up also while mail goes to the sandbox. A market with a "
+      "mail server always asks for it."};
   option<bool> signup_require_invitation{
       all, "signup.require_invitation", false,
       "Create an account only with an invitation from POST /admin/invitations."};
@@ -1460,13 +1461,6 @@ struct options {
       all, "otlp.traces_ms", 1000, {10, 600'000}, "How often waiting spans are exported."};
   option<milliseconds> otlp_metrics_ms{
       all, "otlp.metrics_ms", 15'000, {0, 3'600'000}, "How often metrics are exported. 0: never."};
-
-  // -- old names ----------------------------------------------------------------------------------
-  renamed_option checkout_hold_ms{all, "checkout.hold_ms", checkout_reservation_ms,
-                                  "Old name of checkout.reservation_ms."};
-  renamed_option limits_asks_in_flight_per_partition{all, "limits.asks_in_flight_per_partition",
-                                                     limits_requests_per_partition,
-                                                     "Old name of limits.requests_per_partition."};
 
   options();
   ~options();

@@ -28,4 +28,9 @@ inline payment_keys payment_keys_of(const options& set) {
                          *set.stripe_api_secret == awaited_payment_key(is_live)};
 }
 
+inline bool has_live_payments(const options& set) {
+  const auto keys = payment_keys_of(set);
+  return keys.is_provider && keys.is_live;
+}
+
 }  // namespace resalehub

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "config/load.hpp"
 #include "config/payment_keys.hpp"
 
 namespace resalehub {
@@ -11,9 +12,7 @@ namespace {
 /// Returns a function that adds an unsafe setting to `found`, unless allow_unsafe names it.
 auto make_reporter(const options& set, std::vector<std::string>& found) {
   return [&set, &found](bool is_unsafe, const std::string& name, const std::string& advice) {
-    const bool is_allowed =
-        *set.stage == "development" || std::ranges::count(*set.allow_unsafe, name) > 0;
-    if (is_unsafe && !is_allowed) found.push_back(name + ": " + advice);
+    if (is_unsafe && !is_allowed_unsafe(set, name)) found.push_back(name + ": " + advice);
   };
 }
 
@@ -30,6 +29,11 @@ bool is_remote_url(std::string_view url, std::string_view scheme) {
 
 }  // namespace
 
+bool is_allowed_unsafe(const options& set, std::string_view name) {
+  return (*set.stage == "development" && !has_live_payments(set)) ||
+         std::ranges::count(*set.allow_unsafe, name) > 0;
+}
+
 std::vector<std::string> find_unsafe_settings(const options& set) {
   std::vector<std::string> found;
   const auto report_if = make_reporter(set, found);
@@ -41,10 +45,24 @@ std::vector<std::string> find_unsafe_settings(const options& set) {
   report_if(set.mail_url->empty(), "sandbox_mail", "no e-mail is sent; set mail.url");
   report_if(set.http_certificate->empty() && *set.node_role != "data", "plain_http",
             "set http.certificate, unless TLS ends at a proxy");
-  report_if(set.admin_token->empty(), "admin_without_token",
+  // With live payments, the node creates a token.
+  report_if(set.admin_token->empty() && !has_live_payments(set), "admin_without_token",
             "every user of this machine controls the market; set admin.token");
+  report_if(set.admin_token.source() == visible_token_source, "admin_without_token",
+            "every user of this machine can read the flag --admin.token; write file:PATH");
   report_if(*set.providers_allow_private_addresses, "private_addresses",
             "webhooks can reach your network; turn off providers.allow_private_addresses");
+  return found;
+}
+
+std::vector<std::string> find_go_live_obstacles(const options& set) {
+  std::vector<std::string> found;
+  const auto report_if = make_reporter(set, found);
+  // A trial in production allows sandbox_mail and example_sender, so this has a name of its own.
+  report_if(set.mail_url->empty() || set.mail_from->ends_with(".example"), "live_without_mail",
+            "sellers cannot verify their address, which payouts need; set mail.url and mail.from");
+  report_if(set.backup_location->empty() || set.backup_secret->empty(), "no_backups",
+            "a lost disk loses the market; set backup.location and backup.secret");
   return found;
 }
 

@@ -6,6 +6,7 @@
 #include "actors/market/presets.hpp"
 #include "actors/sandbox/sandbox_payment.hpp"
 #include "base/encoding/json.hpp"
+#include "config/payment_keys.hpp"
 #include "gateway/api/catalog/imports/text_encoding.hpp"
 #include "gateway/auth/psp_signature.hpp"
 #include "gateway/messages/message_renderer.hpp"
@@ -73,6 +74,8 @@ result<market::market_settings> default_settings_of(const options& set) {
       return problem{code::validation_failed,
                      "payouts.countries: " + country + " is not a code of two capital letters"};
   auto settings = market::default_settings();
+  TRY(files, message_files::load(*set.messaging_texts));
+  if (const auto name = files.shop_name()) settings.name = *name;
   if (!set.catalog_categories->empty()) {
     TRY(categories, load_categories(*set.catalog_categories));
     settings.categories = std::move(categories);
@@ -98,7 +101,7 @@ psp::webhook_reader make_sandbox_webhook_reader(const std::string& secret) {
           .read = read};
 }
 
-gateway_options gateway_options_of(const options& set, bool is_new_market) {
+gateway_options gateway_options_of(const options& set) {
   const service_drivers sandbox{
       .psp_webhooks = make_sandbox_webhook_reader(*set.payments_sandbox_webhook_secret)};
   return {

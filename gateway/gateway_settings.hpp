@@ -16,9 +16,8 @@ result<market::market_settings> default_settings_of(const options& set);
 result<std::vector<currency>> provider_currencies_of(const options& set);
 
 /// Returns the gateway's options, which refer to `set`.
-/// `is_new_market` decides the options whose value is "auto".
-gateway_options gateway_options_of(const options& set, bool is_new_market = false);
-gateway_options gateway_options_of(const options&&, bool = false) = delete;
+gateway_options gateway_options_of(const options& set);
+gateway_options gateway_options_of(const options&&) = delete;
 
 psp::webhook_reader make_sandbox_webhook_reader(const std::string& secret);
 

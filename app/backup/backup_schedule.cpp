@@ -2,6 +2,7 @@
 
 #include "app/backup/rehearsal.hpp"
 #include "app/backup/running_market.hpp"
+#include "app/live_defaults.hpp"
 #include "base/log.hpp"
 #include "base/this_thread.hpp"
 
@@ -12,6 +13,14 @@ namespace {
 constexpr milliseconds backup_head_start{300};
 /// The wall clock may jump, so the thread looks at it again after this time.
 constexpr milliseconds schedule_pause_max{5000};
+
+/// Local backups share the disk with the data, so few of them are kept.
+thinning_rule thinning_rule_of(const options& set) {
+  if (is_live_default(set.backup_location)) return {.newest = 60, .days = 2, .weeks = 0};
+  return {.newest = set.backup_keep_newest,
+          .days = set.backup_keep_days,
+          .weeks = set.backup_keep_weeks};
+}
 
 void log_backup_restart(const std::string& why) {
   log_event(log_level::info, "backup_restarted", {{"why", why}});
@@ -70,7 +79,8 @@ void backup_schedule::run(node& running, const std::string& admin_address) {
   const auto interval = options_->backup_interval_ms->count();
   const auto is_unconfirmed = [&] { return running.admin().local_view()->is_unconfirmed(); };
   // A restart, as at the end of the trial, may have interrupted the backup that the owner awaits.
-  bool is_due_now = is_set_in_browser(options_->backup_location);
+  bool is_due_now =
+      !is_set_by_operator(options_->backup_location) && has_backup_schedule(*options_);
   for (bool was_unconfirmed = is_unconfirmed(); !is_stopped_;) {
     const auto now = running.clock().now();
     if (follow_options(now)) is_due_now = true;
@@ -100,7 +110,7 @@ bool backup_schedule::follow_options(instant now) {
   const auto& verified = old_location_ != nullptr ? *old_location_ : *before;
   const bool has_moved = has_backup_schedule(verified) && has_backup_schedule(*options_) &&
                          options_differ(verified, *options_, {"backup.location", "backup.s3_url"});
-  old_location_ = has_moved ? &verified : nullptr;
+  old_location_ = has_moved && !is_live_default(verified.backup_location) ? &verified : nullptr;
   latest_ = {idle_note_interval(*options_)};
   const std::lock_guard lock(mutex_);
   status_ = {.since = now};
@@ -118,9 +128,7 @@ bool backup_schedule::may_back_up(node& running, instant due) const {
 }
 
 void backup_schedule::back_up(node& running, const std::string& admin_address, instant due) {
-  const thinning_rule rule{.newest = options_->backup_keep_newest,
-                           .days = options_->backup_keep_days,
-                           .weeks = options_->backup_keep_weeks};
+  const auto rule = thinning_rule_of(*options_);
   const backup_plan plan{
       .full_interval = *options_->backup_full_interval_ms,
       .due = due,
@@ -130,11 +138,15 @@ void backup_schedule::back_up(node& running, const std::string& admin_address, i
         return thin_scheduled_backups(all, rule);
       },
       .latest = &latest_};
-  const auto made = back_up_running_market(*options_, *options_, admin_address, plan,
-                                           {.clock = running.clock(),
-                                            .entropy = entropy_,
-                                            .pause = std::bind_front(&backup_schedule::pause, this),
-                                            .on_retry = log_backup_restart});
+  const auto made = [&]() -> result<backup_summary> {
+    if (is_live_default(options_->backup_location))
+      TRY_VOID(check_room_for_local_backup(*options_));
+    return back_up_running_market(*options_, *options_, admin_address, plan,
+                                  {.clock = running.clock(),
+                                   .entropy = entropy_,
+                                   .pause = std::bind_front(&backup_schedule::pause, this),
+                                   .on_retry = log_backup_restart});
+  }();
   const bool is_written = made && latest_.skipped == 0;
   if (is_written && made->older_than) {
     rolled_back_.store(1);

@@ -4,6 +4,7 @@
 #include "app/backup/new_cluster.hpp"
 #include "app/backup/trial_data.hpp"
 #include "app/console.hpp"
+#include "app/start_checks.hpp"
 #include "app/stop_signals.hpp"
 #include "cluster/node/health/other_clusters.hpp"
 #include "cluster/node/node_settings.hpp"
@@ -136,6 +137,12 @@ int run_go_live(const options& set, const std::vector<std::string>& others,
   if (const auto alone = start_successor(**market, set, ports); !alone)
     return print_error(alone.problem().detail, exit_refused);
   const auto wanted = payment_mode_of(set);
+  if (wanted.is_live()) {
+    std::string faults;
+    for (const auto& one : find_faults_of_services(set, ports.clock, ports.entropy))
+      faults += "\n  " + one;
+    if (!faults.empty()) return print_error("The market is not ready for live payments:" + faults);
+  }
   auto seed = make_seed_without_trial(**market, wanted, ports);
   if (!seed) return print_error(seed.problem().detail, exit_refused);
   seed->source.market.is_mode_from_browser = false;

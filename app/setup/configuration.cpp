@@ -40,9 +40,6 @@ data_dir = "<root>/var/lib/resalehub/data"
 messaging.site_url = "https://<host>"
 http.trusted_proxies = ["127.0.0.1"]
 admin.token = "file:<root>/etc/resalehub/admin-token"
-safeguards.enabled = true
-# A new seller's first earnings wait 14 days longer, until the owner chooses another time.
-payouts.first_sales_hold_ms = 1209600000
 
 node.name = "<node>"
 join = <join>

@@ -60,8 +60,11 @@ std::optional<trial_obstacle> trial_ending::find_obstacle(const payment_mode& wa
   if (payment_keys_of(**later).are_awaited)
     return trial_obstacle{no_keys, subject + " has no keys for " + wanted.text() + "."};
   const auto faults = find_faults_of_services(**later, ports_.clock, ports_.entropy);
-  if (!faults.empty()) return refuse_options(faults.front());
-  return std::nullopt;
+  if (faults.empty()) return std::nullopt;
+  auto obstacle = refuse_options(faults.front());
+  if (faults.front().starts_with("live_without_mail:")) obstacle.reason = no_mail;
+  if (faults.front().starts_with("no_backups:")) obstacle.reason = no_backups;
+  return obstacle;
 }
 
 // -- messages -------------------------------------------------------------------------------------

@@ -15,10 +15,17 @@ bootstrap: false
 secret: resalehub
 
 # Any options of `resalehub config explain`. Leave http.names empty: the probes use the pod's address.
-# The stage production does not start without a payment provider and a mail server.
+# The stage production does not start without a payment provider and a mail server, and a new market
+# with live payments does not start without backups.
 options:
   stage: production
   allow_unsafe: [plain_http] # TLS ends at the ingress
+  # backup:
+  #   location: s3:market
+  #   secret: file:/secrets/backup-secret
+  #   s3_url: https://BUCKET.s3.example.com
+  #   s3_key_id: KEY_ID
+  #   s3_secret: file:/secrets/backup-s3-secret
   # Encryption at rest; the second option only during a rotation (docs/operate/backup.md).
   # storage.encryption_secret: file:/secrets/storage-2
   # storage.previous_encryption_secret: file:/secrets/storage-1

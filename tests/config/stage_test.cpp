@@ -29,6 +29,30 @@ TEST_CASE("each unsafe setting is found unless it is allowed by name") {
   CHECK(names().empty());
 }
 
+TEST_CASE("live payments have the checks of production in every stage") {
+  options all;
+  const auto set = [](any_option& which, const char* text) { REQUIRE(!which.set(text, "test")); };
+  const auto names = [](const std::vector<std::string>& found) {
+    std::string joined;
+    for (const auto& one : found) joined += one.substr(0, one.find(':')) + ' ';
+    return joined;
+  };
+  set(all.stripe_api_secret, "sk_live_1");
+  CHECK(find_unsafe_settings(all).empty());
+  set(all.payments_provider, "stripe");
+  CHECK(names(find_unsafe_settings(all)) == "sandbox_mail plain_http ");
+
+  set(all.allow_unsafe, "plain_http,sandbox_mail,example_sender");
+  CHECK(find_unsafe_settings(all).empty());
+  CHECK(names(find_go_live_obstacles(all)) == "live_without_mail no_backups ");
+  set(all.mail_url, "smtps://mail.example");
+  set(all.backup_location, "/backups");
+  CHECK(names(find_go_live_obstacles(all)) == "live_without_mail no_backups ");
+  set(all.mail_from, "shop@example.org");
+  set(all.backup_secret, "a secret of more than 32 characters");
+  CHECK(find_go_live_obstacles(all).empty());
+}
+
 TEST_CASE("an address of another machine without TLS is discouraged, and stops no start") {
   options all;
   const auto set = [](any_option& which, const char* text) { REQUIRE(!which.set(text, "test")); };

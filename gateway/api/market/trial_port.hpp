@@ -10,7 +10,8 @@
 namespace resalehub {
 
 BOOST_DEFINE_ENUM_CLASS(trial_obstacle_reason, not_a_trial, unconfirmed_restore, node_missing,
-                        partition_elsewhere, set_by_operator, no_keys, options_refused)
+                        partition_elsewhere, set_by_operator, no_keys, options_refused, no_mail,
+                        no_backups)
 
 struct trial_obstacle {
   trial_obstacle_reason reason;

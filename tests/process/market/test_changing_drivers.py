@@ -10,7 +10,7 @@ from accounts.test_openid_connect import LOGIN, visit
 from harness import s3
 from harness.backups import Backups
 from harness.client import Client
-from harness.fake_stripe import FakeStripe
+from harness.fake_stripe import LIVE_ON_LOOPBACK, FakeStripe
 from harness.identity_provider import running_provider
 from harness.mail_server import MailServer
 from harness.market import owner
@@ -64,8 +64,9 @@ def test_a_mail_in_flight_ends_at_its_old_server(start_node: StartNode,
 
 def test_pages_and_routes_follow_the_payment_provider(start_node: StartNode) -> None:
     with FakeStripe() as stripe:
-        node = start_node(LOOPBACK | {"stripe.url": stripe.url, "http.threads": 1,
-                                      "messaging.site_url": "https://shop.example"})
+        node = start_node(LOOPBACK | LIVE_ON_LOOPBACK | {
+            "stripe.url": stripe.url, "http.threads": 1,
+            "messaging.site_url": "https://shop.example"})
         api, form = services.owner_with_factor(node).api, services.stripe_form(stripe)
         services.connect(api, "stripe", form | {"payment_methods": ["card"]})
         end = "/v1/admin/market/trial/end"

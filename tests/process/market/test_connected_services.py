@@ -14,7 +14,7 @@ from harness.backups import Backups
 from harness.client import Client
 from harness.cluster import Cluster
 from harness.codes import add_app, with_password
-from harness.fake_stripe import FakeStripe
+from harness.fake_stripe import LIVE_ON_LOOPBACK, FakeStripe
 from harness.mail_server import USER, MailServer
 from harness.market import owner
 from harness.node import Node, run_program
@@ -270,7 +270,7 @@ def test_stripe_waits_for_its_mode_and_then_takes_only_keys_of_its_account(
     start_node: StartNode, mail: MailServer
 ) -> None:
     with FakeStripe() as stripe:
-        node = start_node(options_for(mail) | {"stripe.url": stripe.url})
+        node = start_node(options_for(mail) | LIVE_ON_LOOPBACK | {"stripe.url": stripe.url})
         api = owner_with_factor(node).api
         connect(api, "stripe", stripe_form(stripe))
         endpoints = set(stripe.endpoints)

@@ -4,7 +4,7 @@ import contextlib
 
 import pytest
 from harness import fake_sendcloud, s3
-from harness.fake_stripe import FakeStripe
+from harness.fake_stripe import LIVE_ON_LOOPBACK, FakeStripe
 from harness.mail_server import MailServer
 from harness.payouts import wait_for
 from harness.story import Market
@@ -107,7 +107,8 @@ def test_a_broken_mail_login_is_mended_without_the_wait(start_node, mail, monkey
 
 
 def test_a_market_of_ads_adds_its_first_mail_server_and_stripe_at_once(start_node, mail, stripe):
-    node = start_node(options_for(mail) | {"stripe.url": stripe.url, "cluster.partitions": 2})
+    node = start_node(options_for(mail) | LIVE_ON_LOOPBACK
+                      | {"stripe.url": stripe.url, "cluster.partitions": 2})
     olivia, market = owner_with_factor(node), Market(node.http, node.admin)
     end_trial(olivia, node, "none").expect(202)
     wait_for_mode(olivia, [node], "none")

@@ -15,7 +15,7 @@ from harness.auctions import bid, start_auction, wait_for_auction
 from harness.backups import SECRET, Backups
 from harness.client import Client
 from harness.codes import add_app, confirm
-from harness.fake_stripe import TEST_KEY, FakeStripe
+from harness.fake_stripe import LIVE_ON_LOOPBACK, TEST_KEY, FakeStripe
 from harness.journal import check_journal
 from harness.market import change_market
 from harness.node import Node
@@ -43,7 +43,8 @@ def make_owner(node: Node) -> Person:
 
 
 def options_for(stripe: FakeStripe) -> dict[str, Any]:
-    return SMALL | {"stripe.url": stripe.url, "messaging.site_url": "https://market.example.org"}
+    return SMALL | LIVE_ON_LOOPBACK | {"stripe.url": stripe.url,
+                                       "messaging.site_url": "https://market.example.org"}
 
 
 def read_trial(owner: Person, node: Node) -> Any:

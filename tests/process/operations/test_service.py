@@ -12,7 +12,7 @@ from harness.node import Node, run_program
 from harness.operating import metric, run_with_options, write_config
 from harness.waiting import wait_until
 
-PRODUCTION = {"stage": "production", "allow_unsafe": "plain_http,admin_without_token",
+PRODUCTION = {"stage": "production", "allow_unsafe": "plain_http,admin_without_token,no_backups",
               "payments.provider": "stripe", "stripe.api_secret": API_KEY,
               "stripe.url": "http://127.0.0.1:9", "stripe.webhook_secret": "whsec_own",
               "stripe.connect_webhook_secret": "whsec_connect", "mail.url": "smtp://127.0.0.1:9",
@@ -43,7 +43,6 @@ def test_doctor_and_serve_list_the_same_faults_at_once(tmp_path):
 
 def test_an_older_market_starts_with_the_settings_that_a_new_one_refuses(start_node):
     node = start_node(PRODUCTION | FINISHED)
-    assert "no_backups" in node.log_text()
     node.stop()
     node.options |= {"mail.from": None, "stripe.publishable_key": None}
     assert node.launch().wait() == 2

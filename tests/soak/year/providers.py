@@ -73,7 +73,7 @@ class Providers(contextlib.ExitStack):
             "stripe.payment_methods": "card,sepa_debit", "mail.from": "shop@example.org",
             "payments.comparison_grace_ms": None, "messaging.site_url": None,
             "providers.allow_private_addresses": True,
-            "allow_unsafe": "plain_http,private_addresses"}
+            "allow_unsafe": "plain_http,private_addresses", "payouts.first_sales_hold_ms": None}
 
     def catch_up(self):
         """Does what has become due since the clock was moved."""

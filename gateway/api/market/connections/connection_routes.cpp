@@ -92,11 +92,12 @@ connection_status status_of_service(const connection_facts& facts, connections::
   return suits_payment_mode(which, facts.payments) ? in_use : unused;
 }
 
-/// A market cannot work without its mail server, its payment provider and its pictures.
+/// A market cannot work without its mail server, its payment provider and its pictures. With live
+/// payments, it also keeps its backups.
 bool is_service_removable(const connection_facts& facts, connections::service which) {
   using enum connections::service;
-  const bool is_essential =
-      which == mail || which == stripe || which == stripe_test || which == pictures;
+  const bool is_essential = which == mail || which == stripe || which == stripe_test ||
+                            which == pictures || (which == backups && facts.payments.is_live());
   const bool is_used = suits_payment_mode(which, facts.payments) &&
                        !is_locked_by_operator(which, facts.shared.current());
   return facts.stored.of(which).saved && !(is_essential && is_used);
@@ -123,22 +124,11 @@ service_view view_of_service(const connection_facts& facts, connections::service
   return shown;
 }
 
-constexpr parameter_spec further_services_parameter{
-    .name = "include",
-    .kind = parameter_kind::choice,
-    .description = "Lists the bucket for pictures also if nobody has entered one.",
-    .choices = "pictures"};
-
 handler_result list_services(request_context& context) {
   CO_TRY(facts, co_await load_connection_facts(context));
   service_list shown;
-  // Older clients refuse a service that they do not know.
-  constexpr auto pictures = connections::service::pictures;
-  const auto entered = facts.stored.of(pictures);
-  const bool lists_pictures =
-      entered.saved || entered.pending || context.query_parameters.text_value("include");
   for (const auto which : enum_values<connections::service>)
-    if (which != pictures || lists_pictures) shown.data.push_back(view_of_service(facts, which));
+    shown.data.push_back(view_of_service(facts, which));
   for (const auto* one : list_service_choices(context.services().current()))
     if (is_set_by_operator(*one)) shown.locked_choices.emplace(one->name(), one->text());
   co_return json_response(200, std::move(shown));
@@ -372,7 +362,6 @@ api_resource connection_routes() {
                             .summary = "Lists the services with their last checks.",
                             .description = "`choices` has saved options that are no credentials, "
                                            "and `locked_choices` those that the operator has set.",
-                            .parameters = {further_services_parameter},
                             .handler = list_services,
                             .responses = {json_response_spec<service_list>()}}),
           service_form_route<mail_form>(

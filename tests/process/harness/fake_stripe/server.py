@@ -22,6 +22,12 @@ from harness.node import ROOT, binary, clean_environment
 from harness.waiting import wait_until
 
 API_KEY, TEST_KEY = "sk_live_example", "sk_test_example"
+# Lets a node take live payments among servers on loopback, with the sandbox's mail and without
+# backups, and pay new sellers like others. test_real_money.py runs without these options.
+LIVE_ON_LOOPBACK = {
+    "allow_unsafe": "plain_http,private_addresses,sandbox_mail,example_sender,live_without_mail,"
+                    "no_backups,admin_without_token",
+    "payouts.first_sales_hold_ms": 0}
 SHOP = "https://shop.example"
 SHORT_LISTS = ("refund", "dispute", "payout")  # two on a page, so that the driver follows pages
 
@@ -117,7 +123,7 @@ class FakeStripe(Connect):
                 "stripe.connect_webhook_secret": WEBHOOK_SECRETS["true"],
                 "stripe.accounts_webhook_secret": WEBHOOK_SECRETS["thin"],
                 "stripe.requests_per_s": self.requests_per_s * 4 // 5,
-                "payments.comparison_grace_ms": 0}
+                "payments.comparison_grace_ms": 0} | LIVE_ON_LOOPBACK
 
     def run_documented_commands(self, section, folder, containing="", **variables):
         """Runs the shell blocks of a section of the page on going live."""

@@ -127,6 +127,9 @@ function OpenSteps() {
   );
 }
 
+/** The obstacles that the owner removes by connecting a service, each with the service's form. */
+const serviceForms: Record<string, string | undefined> = { no_keys: 'stripe', no_mail: 'mail', no_backups: 'backups' };
+
 interface DecisionProps {
   choices: Trial['choices'];
   onEnd: (target: Target) => Promise<void>;
@@ -155,10 +158,10 @@ function Decision({ choices, onEnd, isLive }: DecisionProps) {
   return (
     <Panel title={isLive ? t.addPayments : t.choose} hint={isLive && t.addPaymentsHint}>
       {!isLive && <OptionCards label={t.choose} options={options} value={target} onChange={setTarget} />}
-      {obstacle?.reason === 'no_keys' ? (
+      {obstacle && serviceForms[obstacle.reason] ? (
         <p>
-          <Link className="trial-detail" to="/owner/services#stripe">
-            {t.obstacles.no_keys}
+          <Link className="trial-detail" to={`/owner/services#${serviceForms[obstacle.reason]}`}>
+            {t.obstacles[obstacle.reason]}
           </Link>
         </p>
       ) : obstacle ? (
