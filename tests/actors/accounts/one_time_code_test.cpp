@@ -102,4 +102,41 @@ TEST_CASE("late and repeated messages neither end a newer lease nor count twice"
         nth<checkout_id>(2));
 }
 
+TEST_CASE("a lease that may pay for the same goods must yield, and again after its renewal") {
+  using namespace given_words;
+  const auto first = nth<checkout_id>(1);
+  const auto second = nth<checkout_id>(2);
+  take_lease paying{.terms = {.pieces = 1, .until = noon + std::chrono::hours{1}, .goods = {7}},
+                    .pieces_max = 9,
+                    .strikes_max = 6,
+                    .is_paying = true};
+  auto after_check = paying;
+  after_check.yielded = std::vector{lease_ref{.by = first, .number = 1}};
+  given<state, command, event, query> limit{of_buyer(nth<user_id>(1))};
+  limit.after(first, paying);
+  CHECK(limit.when(second, paying).made().events.empty());
+  CHECK(limit.when(second, after_check).state().leases->size() == 2);
+  paying.terms.number = 2;
+  CHECK(limit.after(first, paying).when(second, after_check).made().events.empty());
+}
+
+TEST_CASE("a lifted stop stays lifted if its beginning arrives later") {
+  using namespace given_words;
+  const auto payment = nth<payment_id>(1);
+  const auto until = noon + std::chrono::hours{1};
+  const take_lease wanted{.terms = {.pieces = 1, .until = until},
+                          .pieces_max = 1,
+                          .strikes_max = 6};
+  const purchase_stop stop{.payment = payment, .until = until};
+  const auto is_admitted = [&](auto& at) {
+    return !at.when(nth<checkout_id>(1), wanted).made().events.empty();
+  };
+  given<state, command, event, query> limit{of_buyer(nth<user_id>(1))};
+  limit.after(payment, stop);
+  CHECK_FALSE(is_admitted(limit));
+  limit.after(payment, purchase_stop{.payment = payment, .until = until, .is_lifted = true});
+  limit.after(payment, stop);
+  CHECK(is_admitted(limit));
+}
+
 }  // namespace resalehub::quota

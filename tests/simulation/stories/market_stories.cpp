@@ -32,6 +32,7 @@ void purchase(small_shop& s) {
                 {{"order_id", s.buyer.get(order).id()}, {"amount", euro_cents(500)}});
   s.buyer.post(order + "/reviews", {{"rating", 5}});
   s.seller.post(order + "/reviews", {{"rating", 4}});
+  s.buyer.post(order + "/waive-return");
   s.seller.get("/v1/me/seller/balance").expect("/balances/0/available", euro_cents(3150));
 }
 
@@ -73,6 +74,34 @@ void second_step(small_shop& s) {
   fail_to_pay(s, checkout, "pm_card_authenticationRequired");
   s.buyer.post("/v1/payments/" + s.buyer.get(checkout).at("/payment_id") + "/confirm");
   expect_status(s.buyer, checkout, "completed");
+}
+
+/// The second checkout takes the payment from the first, and keeps it during its second step.
+void second_payment(small_shop& s) {
+  const json piece{{"listing_id", s.listing}, {"quantity", 1}};
+  const auto first = s.check_out(piece);
+  s.buyer.post(first + "/reserve");
+  const auto second = s.check_out(piece);
+  fail_to_pay(s, second, "pm_card_authenticationRequired");
+  const auto again =
+      s.buyer.start(http_method::post, first + "/complete", {{"payment_method", "pm_card_visa"}});
+  s.buyer.finish(again).expect("/meta/checkout_id", s.buyer.get(second).id());
+  s.pay(second);
+  s.pay(first);
+}
+
+void fraud_warning(small_shop& s) {
+  const json piece{{"listing_id", s.listing}, {"quantity", 1}};
+  const auto paid = s.check_out(piece);
+  s.pay(paid);
+  const auto payment = "/payments/" + s.buyer.get(paid).at("/payment_id");
+  const auto charge = s.buyer.get("/v1" + payment).at("/provider_ref");
+  s.admin.post("/sandbox/payments/" + charge + "/fraud-warning");
+  const auto next = s.check_out(piece);
+  s.buyer.finish(s.buyer.start(http_method::post, next + "/reserve", json::object()))
+      .expect("/meta/reason", "payment_review");
+  s.admin.post("/admin" + payment + "/dismiss-warning");
+  s.pay(next);
 }
 
 /// The earning of a debit is held, in whatever order the payment's reports arrive.
@@ -531,7 +560,6 @@ void staff_invitation(small_shop& s) {
 void change_notice(small_shop& s) {
   auto author = s.hire("author", "administrator");
   auto colleague = s.hire("colleague", "administrator");
-  set_safeguards(s.market);
   author.post("/v1/admin/coupons", {{"code", "TEN"}, {"percent_off", 10}});
   s.market.skip({});
   colleague.get("/v1/notifications").expect("/data/0/type", "staff.coupon_changed");
@@ -579,7 +607,6 @@ void moderation(small_shop& s) {
 
 void spam(small_shop& s) {
   auto moderator = s.hire("moderator", "moderator");
-  set_safeguards(s.market);
   const auto messages =
       "/v1/rooms/" + s.buyer.post("/v1/rooms", {{"listing_id", s.listing}}).id() + "/messages";
   const auto* link = "Is it the one at https://example.com/bicycle?";
@@ -636,7 +663,7 @@ const std::vector<market_story>& market_stories() {
       {"chargeback", stories::chargeback},
       {"dispute", stories::dispute},
       {"approval", stories::approval},
-      {"label", stories::label, {.options = {{"safeguards.enabled", "true"}}}},
+      {"label", stories::label},
       {"payout", stories::payout, {.options = {{"payouts.first_sales_hold_ms", "86400000"}}}},
       {"failed_payout", stories::failed_payout},
       {"moderation", stories::moderation},
@@ -645,7 +672,7 @@ const std::vector<market_story>& market_stories() {
       {"hoarding", stories::hoarding},
       {"failed refund", stories::failed_refund},
       {"second_step", stories::second_step},
-      {"debit", stories::debit, {.options = {{"safeguards.enabled", "true"}}}},
+      {"debit", stories::debit},
       {"guest_cart", stories::guest_cart},
       {"debt", stories::debt},
       {"invoice", stories::invoice},
@@ -655,6 +682,8 @@ const std::vector<market_story>& market_stories() {
       {"advertising", stories::advertising},
       {"tax_data", stories::tax_data},
       {"spam", stories::spam},
+      {"second_payment", stories::second_payment},
+      {"fraud_warning", stories::fraud_warning},
       {"unpaid_auction", stories::unpaid_auction},
       {"banned_bidder", stories::banned_bidder},
       {"extras", stories::paid_extras},
@@ -672,23 +701,18 @@ std::string variable_or(const char* name, const char* otherwise) {
   return value != nullptr ? value : otherwise;
 }
 
-void set_safeguards(test_market& market, const nlohmann::json& other) {
-  auto settings = market.visitor().get("/admin/market").body;
-  settings["safeguards"] = {{"on", true},
-                            {"staff_second_factor", false},
-                            {"forms_per_hour", 10'000}};
-  settings["safeguards"].update(other);
-  market.visitor().put("/admin/market", settings);
-}
-
 small_shop::small_shop(test_market& of) : market(of) {
   seller.post("/v1/me/seller");
   listing = sell();
 }
 
 std::string small_shop::sell(const nlohmann::json& other) {
-  nlohmann::json body{{"title", "Bicycle"},  {"description", "Rides well."}, {"category", "bikes"},
-                      {"condition", "good"}, {"price", euro_cents(4000)},    {"quantity", 2},
+  nlohmann::json body{{"title", "Bicycle"},
+                      {"description", "Rides well, " + std::to_string(++listings_made) + "."},
+                      {"category", "bikes"},
+                      {"condition", "good"},
+                      {"price", euro_cents(4000)},
+                      {"quantity", 2},
                       {"allow_offers", true}};
   body.update(other);
   auto id = seller.post("/v1/listings", body).id();
@@ -713,6 +737,7 @@ std::string small_shop::deliver(const std::string& order) {
 
 market_client small_shop::hire(const std::string& name, const std::string& role) {
   auto person = market.sign_up(name);
+  person.add_second_factor();
   admin.put("/admin/users/" + person.id + "/roles", {{"roles", {role}}});
   return person;
 }
