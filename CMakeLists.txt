@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(resalehub VERSION 0.5.0 LANGUAGES CXX)
+project(resalehub VERSION 0.6.0 LANGUAGES CXX)
 
 option(RESALEHUB_DEBUG "Compile for the debugger: no optimisation, and local variables" OFF)
 option(RESALEHUB_RELEASE "Compile for a package: all optimisations, also across files" OFF)

@@ -290,7 +290,6 @@ set_up() {
 }
 
 # Builds the commit of tests/previous_version in build/previous/COMMIT/, with its own scripts.
-# Version 0.4.0 was written for Debian's compiler, which its scripts install.
 build_previous_version() {
   local commit folder
   commit=$(<tests/previous_version)
@@ -300,5 +299,5 @@ build_previous_version() {
   print_step "building the previous version, $commit"
   mkdir -p "$folder"
   git archive "$commit" | tar -x -C "$folder"
-  (cd "$folder" && export CXX=/usr/bin/g++ && source deploy/setup.sh && set_up build resalehub)
+  (cd "$folder" && source deploy/setup.sh && set_up build resalehub)
 }
