@@ -54,8 +54,7 @@ std::string format_nodes(const std::vector<node_summary>& nodes,
                     node.region.empty() ? "none" : node.region,
                     node.http.empty() ? "none" : node.http, node.admin,
                     std::to_string(node.leaders), std::to_string(node.replicas),
-                    node.role.value_or("unknown"),
-                    join_names(node.labels.value_or(std::vector<std::string>{}))});
+                    node.role.value_or("unknown"), join_names(node.labels)});
     if (sentences.contains(node.node)) rows.back().push_back(sentences.at(node.node));
     else if (!sentences.empty()) rows.back().emplace_back(node.reachable ? "well" : "unknown");
   }
@@ -132,9 +131,7 @@ std::string format_partitions(const std::vector<partition_summary>& partitions) 
   for (const auto& partition : partitions)
     rows.push_back({std::to_string(partition.partition), partition.leader.value_or("none"),
                     join_names(partition.replicas), join_names(partition.learners),
-                    partition.slots
-                        ? format_slots(partition.first_slot.value_or(0), *partition.slots)
-                        : "unknown",
+                    format_slots(partition.first_slot, partition.slots),
                     partition.home.value_or("none")});
   return format_table({"PARTITION", "LEADER", "REPLICAS", "LEARNERS", "SLOTS", "HOME"}, rows);
 }

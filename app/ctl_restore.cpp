@@ -155,7 +155,7 @@ result<std::string> settle_lost_order(const ctl_options& options, admin_client& 
   if (!id_from_text<payment_id>(payment))
     return problem{code::not_found, payment + " is no id of a payment. Those start with pay_."};
   TRY(status, cluster.read_restore());
-  if (status.value.is_copy == true)
+  if (status.value.is_copy)
     return problem{code::invalid_transition,
                    "A copy does not know the lost charges yet. Confirm the restore first."};
   TRY(json,
@@ -169,7 +169,7 @@ result<std::string> settle_lost_order(const ctl_options& options, admin_client& 
   return payment + effect + " Money that has not arrived yet, or has an open chargeback, waits.";
 }
 
-/// A node of the previous version has no details and no findings.
+/// A market that was not restored has no details.
 result<std::string> show_or_confirm_restore(const ctl_options& options, admin_client& cluster,
                                             stop_signals& signals) {
   const auto read = cluster.read_restore_details();
@@ -184,7 +184,7 @@ result<std::string> show_or_confirm_restore(const ctl_options& options, admin_cl
       "restored at " + to_rfc3339(*restored_at) + " to the state of " + to_rfc3339(*moment) + '\n';
   if (!is_paused) text += "It replaces the original. Refunds and payouts run.";
   else if (options.confirm || details.is_reconciling) text += reconciling_advice;
-  else text += is_a_copy == true ? copy_advice : paused_money_advice;
+  else text += is_a_copy ? copy_advice : paused_money_advice;
   if (details.original_seen_at && !options.confirm)
     text += '\n' + describe_living_original(*details.original_seen_at);
   text += describe_reused_invoices(details.invoice_months);

@@ -56,7 +56,6 @@ void measure_cluster_purchases(const settings& all, report& into) {
   const work_directory place(all.directory);
   const local_nodes nodes(all, place.path(), node_count);
   const shop where(nodes.endpoints().front());
-  const bool has_at_once = sells_at_once(nodes.endpoints().front(), where);
   std::optional<postgres_pair> postgres;
   if (const auto reason = postgres_pair::missing_reason(all)) into.note(*reason);
   else if (!all.compares_programs) postgres.emplace(all);
@@ -84,7 +83,6 @@ void measure_cluster_purchases(const settings& all, report& into) {
     all.take_turn();
     carts.measure(nodes, where);
     for (auto& one : of_carts) measure_postgres(one, carts);
-    if (!has_at_once) continue;
     at_once.measure(nodes, where);
     measure_postgres(of_at_once, at_once);
   }
@@ -94,7 +92,6 @@ void measure_cluster_purchases(const settings& all, report& into) {
   into.add(carts.processor_time("cluster.purchase_time"));
   carts.report_rows("cluster", into);
   into.add(figure_of(of_at_once, at_once, true));
-  if (!has_at_once) into.note("Not measured: the program has no purchase in one request.");
   if (!postgres) return;
   into.note("Ceilings: PostgreSQL, synced on two servers. Of purchases: bare SQL in one call.");
   into.note("Of _statements: the same transaction, with a round trip for each statement.");

@@ -13,6 +13,7 @@
 #include "base/encoding/format_codec.hpp"
 #include "base/encoding/json.hpp"
 #include "bench/benchmarks.hpp"
+#include "bench/market_settings.hpp"
 #include "bench/others/meilisearch.hpp"
 #include "bench/readers.hpp"
 #include "search/client.hpp"
@@ -35,18 +36,9 @@ struct catalog {
   }
 };
 
-/// An earlier program refuses the members that it does not know, even if they are null.
-std::string without_nulls(std::string json) {
-  constexpr std::string_view end = "\":null";
-  for (auto at = json.find(end); at != std::string::npos; at = json.find(end)) {
-    const auto comma = json.rfind(',', at);  // no object of a listing begins with a null
-    json.erase(comma, at + end.size() - comma);
-  }
-  return json;
-}
-
 void publish_samples(const server& node, std::size_t count,
                      const std::function<void(std::string_view json)>& on_published) {
+  change_settings(node, without_spam_holds);
   testing::search_samples samples{1, vocabulary};
   catalog made{.paths = std::vector<std::string>(count)};
   for (int i = 0; i < 64; ++i) made.sellers.push_back(sign_up_seller(node.http()));
@@ -54,7 +46,7 @@ void publish_samples(const server& node, std::size_t count,
     return request{.method = "POST",
                    .path = "/v1/listings",
                    .token = made.token_of(which),
-                   .body = without_nulls(to_json(listing::create_body{samples.next_details(), 1})),
+                   .body = to_json(listing::create_body{samples.next_details(), 1}),
                    .keyed = true};
   };
   send_all(node.http(),

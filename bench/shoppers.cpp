@@ -106,13 +106,9 @@ shop::shop(const endpoint& to)
 request purchase_at_once(const person& who, const std::string& listing) {
   return post(who, "/v1/checkouts",
               R"({"listing_id":")" + listing +
-                  R"(","quantity":1,"complete":{"payment_method":"pm_card_visa"}})");
-}
-
-bool sells_at_once(const endpoint& to, const shop& where) {
-  // An earlier program refuses the member `complete`.
-  return !send_once(to, purchase_at_once(where.people.front(), where.listings.front()))
-              .starts_with("HTTP/1.1 422");
+                  R"(","quantity":1,"complete":{"payment_method":"pm_card_visa",)"
+                  R"("expected_total":)" +
+                  std::string(listing_price) + "}}");
 }
 
 double purchase_plan::warm_up_s() const { return std::min(seconds / 5, 1.0); }

@@ -44,8 +44,6 @@ struct shop {
 };
 
 request purchase_at_once(const person& who, const std::string& listing);
-/// Returns whether the program knows purchases in one request. If so, it has made one.
-bool sells_at_once(const endpoint& to, const shop& where);
 
 struct purchase_plan {
   purchase_kind kind = purchase_kind::cart;

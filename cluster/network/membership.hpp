@@ -19,8 +19,6 @@ using node_number = std::uint32_t;
 /// log entry that added the member, so a later member on the same node has a higher number:
 ///
 ///   upper 19 bits of the index | 13 bits of the node | lower 32 bits of the index
-///
-/// Programs before data format 7 take all upper 32 bits for the node (decision 0011).
 using member_number = std::uint64_t;
 
 inline constexpr int node_number_bits = 13;

@@ -75,11 +75,6 @@ bool is_data_node(const controller::node_summary& node) {
          node.profile.role != controller::node_role::gateway;
 }
 
-ailment ailment_in(const node_report& report) {
-  const bool is_unusable = report.disk_low || report.indexing || report.clock_wrong;
-  return report.cause.value_or(is_unusable ? ailment::little_space : ailment::none);
-}
-
 /// Emptied partitions have no work, so they are balanced by themselves. Otherwise a node could get
 /// them in place of its share of the others.
 std::vector<placement::action> plan_placement(placement::cluster_view cluster,
@@ -188,7 +183,6 @@ void controller_actor::send_node_report() {
   update_metrics();
   own_report_.stopping = stopping_;
   own_report_.cause = node_.own_ailment;
-  own_report_.disk_low = own_report_.cause != ailment::none;
   own_report_.format = node_.own_format_report();
   own_report_.workers = node_.options.workers;
   for (auto& group : own_report_.leads) group.bytes = sizes_.bytes_of(group.partition);
@@ -415,7 +409,7 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
          .reachable = reported && silent_ms <= node_.options.unreachable_after.count() &&
                       !found->second.report.stopping,
          .dead = silent_ms > node_.options.replace_after.count() && !is_in_maintenance,
-         .cause = reported ? ailment_in(found->second.report) : ailment::none,
+         .cause = reported ? found->second.report.cause : ailment::none,
          .labels = node.profile.labels});
   }
   const auto reports = newest_report_by_partition();

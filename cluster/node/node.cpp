@@ -301,10 +301,6 @@ result<done> real_node::join(const std::vector<std::string>& addresses,
   request.payments = options_.payments.text();
   request.follows_browser = options_.follows_browser;
   TRY(response, join_cluster(*links, addresses, std::move(request), pause, ports_.notify_operator));
-  // A node of format 6 does not compare the markets itself.
-  if (const auto id = market_id_of(response.secret);
-      !options_.market_id.empty() && id != options_.market_id)
-    return problem{code::forbidden, other_market_text(id, options_.market_id)};
   directory_identity identity;
   identity.cluster = response.cluster;
   identity.node = response.node;

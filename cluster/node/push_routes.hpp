@@ -1,8 +1,8 @@
 #pragma once
 /// Sends pushes to the nodes that listen to their channels. Each node reports its channels to all
 /// peers, because an entity of any partition may push to any channel. Channels are hashed into a
-/// fixed number of buckets, which limits memory and messages. A peer that has reported nothing,
-/// such as one of an older version, gets every push. Only the peer router calls it.
+/// fixed number of buckets, which limits memory and messages. A peer that has reported nothing
+/// yet gets every push. Only the peer router calls it.
 
 #include <map>
 #include <unordered_map>

@@ -330,7 +330,7 @@ struct view {
   std::vector<partition_members> partitions;
   std::uint64_t version = 0;
   std::uint32_t format = oldest_data_format;
-  partition_map map = {};  ///< empty only if a node of the previous version responds
+  partition_map map = {};
   std::optional<restore_record> restore = {};
   placement::resizing_record resizing = {};
   std::vector<outage> outages = {};

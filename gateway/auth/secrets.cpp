@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "base/check.hpp"
-#include "base/data_format.hpp"
 #include "gateway/auth/base64url.hpp"
 
 namespace resalehub {
@@ -50,12 +49,6 @@ secret_key derive_key(const secret_key& from, std::uint64_t number) {
   return out;
 }
 
-token_keys choose_keys(const secret_key& own, const secret_key& of_format_8,
-                       std::uint32_t cluster_format) {
-  if (has_format<9>(cluster_format)) return {.signing = own, .also_valid = of_format_8};
-  return {.signing = of_format_8, .also_valid = own};
-}
-
 }  // namespace
 
 secrets derive_secrets(const secret_key& cluster_secret) {
@@ -64,14 +57,6 @@ secrets derive_secrets(const secret_key& cluster_secret) {
   all.cluster = cluster_secret;
   for (const auto& [number, key] : key_numbers) all.*key = derive_key(cluster_secret, number);
   return all;
-}
-
-token_keys upload_keys(const secrets& all, std::uint32_t cluster_format) {
-  return choose_keys(all.upload, all.api_key, cluster_format);
-}
-
-token_keys advertising_keys(const secrets& all, std::uint32_t cluster_format) {
-  return choose_keys(all.advertising, all.picture, cluster_format);
 }
 
 std::string mac_of(const secret_key& key, std::string_view message) {

@@ -35,17 +35,7 @@ struct secrets {
   secret_key bank;          ///< key for the hash of the fingerprints of bank accounts
 };
 
-/// Data format 8 signs upload addresses with `api_key`, and sponsored places with `picture`. Their
-/// own keys sign once the gate is open. Both are valid, because a token may precede the gate, or
-/// come from a node that has learnt of it earlier.
-struct token_keys {
-  secret_key signing;
-  secret_key also_valid;
-};
-
 secrets derive_secrets(const secret_key& cluster_secret);
-token_keys upload_keys(const secrets& all, std::uint32_t cluster_format);
-token_keys advertising_keys(const secrets& all, std::uint32_t cluster_format);
 
 /// Returns a message authentication code of 16 bytes.
 std::string mac_of(const secret_key& key, std::string_view message);

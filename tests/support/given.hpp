@@ -168,6 +168,8 @@ class given {
     state_ = outcome.state();
     return *this;
   }
+  /// Continues with the state after an event that today's rules would not cause.
+  given& after_event(const Event& e) { return call_apply(state_, e), *this; }
   result<answer> ask(const entity_id& caller, const Query& q) const {
     return call_ask(state_, q, context_of(caller));
   }

@@ -19,7 +19,7 @@ struct cluster_health {
   vitals_by_node nodes = {};
 
   const node_vitals& own() const { return nodes.at(self); }
-  /// A node without vitals counts as well, because version 0.4.0 announces none.
+  /// A node whose vitals have not arrived counts as well.
   ailment ailment_of(node_number node) const {
     const auto found = nodes.find(node);
     return found != nodes.end() ? found->second.cause : ailment::none;

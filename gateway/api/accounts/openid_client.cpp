@@ -19,7 +19,7 @@ struct oidc_flow {
   instant expires_at;
   std::optional<std::string> tenants_issuer = {};  ///< the provider's issuer with a placeholder
   bool posts_secret = false;                       ///< the provider takes no HTTP Basic
-  std::optional<std::string> issuer = {};          ///< not set by older versions
+  std::string issuer = {};
 };
 struct apple_secret_header {
   std::string alg;
@@ -180,7 +180,7 @@ task<result<oidc_person>> finish_oidc_flow(request_context& context,
   CO_TRY(flow, read_oidc_flow(shared, callback.flow, callback.state));
   const auto& connected = shared.options.drivers().oidc;
   // The addresses of the flow must neither get another provider's secret nor vouch for its people.
-  if (!connected || (flow.issuer && flow.issuer != connected->issuer))
+  if (!connected || flow.issuer != connected->issuer)
     co_return refuse_oidc_sign_in("the provider has changed since the flow began");
   const auto& provider = *connected;
   const auto key_request = make_oidc_request(flow.keys_url);

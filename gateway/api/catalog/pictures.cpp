@@ -70,9 +70,8 @@ upload_view make_upload_address(const gateway_services& shared, const picture::s
                            .upload = given.upload,
                            .bytes = file.bytes,
                            .expires_at = given.at + lifetime};
-  const auto keys = upload_keys(shared.keys, shared.ports.entities.cluster_format());
   object_bucket::signed_upload address{.url = "/v1/uploads/" + to_text(file.id) + "/file?token=" +
-                                              to_signed_text(keys.signing, packed(token)),
+                                              to_signed_text(shared.keys.upload, packed(token)),
                                        .headers = {{"content-type", file.content_type}}};
   // A copy must not let a browser write to the bucket either.
   if (const auto* bucket = shared.options.drivers().bucket;
@@ -104,13 +103,10 @@ constexpr parameter_spec upload_token_parameter{.name = "token",
 result<upload_token> read_upload_token(const gateway_services& shared,
                                        const http_request& request) {
   const auto query = read_parameters(request.query, {upload_token_parameter});
-  const auto keys = upload_keys(shared.keys, shared.ports.entities.cluster_format());
   std::string message;
-  const auto is_signed_with = [&](const secret_key& key) {
-    return query && verify_signed_text(key, query->text_value("token").value_or(""), message);
-  };
   upload_token token{};
-  if (!(is_signed_with(keys.signing) || is_signed_with(keys.also_valid)) ||
+  if (!query ||
+      !verify_signed_text(shared.keys.upload, query->text_value("token").value_or(""), message) ||
       !unpack(message, token) || request.path != "/v1/uploads/" + to_text(token.id) + "/file")
     return problem{code::forbidden, "The signature of this upload address is wrong."};
   return token;

@@ -5,17 +5,10 @@
 #include "gateway/server/client_address.hpp"
 
 namespace resalehub {
-namespace {
-
-secret_key ad_signing_key(const gateway_services& services) {
-  return advertising_keys(services.keys, services.ports.entities.cluster_format()).signing;
-}
-
-}  // namespace
 
 std::string issue_ad_token_to(std::string_view visitor, const gateway_services& services,
                               ad_claims place) {
-  const auto key = ad_signing_key(services);
+  const auto& key = services.keys.advertising;
   place.issued_at = services.now();
   place.nonce = services.ports.entropy.next();
   place.visitor = u64_at(mac_of(key, visitor), 0);
@@ -24,7 +17,7 @@ std::string issue_ad_token_to(std::string_view visitor, const gateway_services& 
 
 std::optional<ad_claims> read_own_ad_token(const gateway_services& services,
                                            std::string_view token) {
-  return read_ad_token(ad_signing_key(services), token, services.now());
+  return read_ad_token(services.keys.advertising, token, services.now());
 }
 
 void insert_sponsored_hits(const request_context& context, std::uint64_t auction_seed,

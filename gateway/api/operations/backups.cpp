@@ -20,12 +20,9 @@ constexpr milliseconds backup_moment_ahead_max{2000};
 
 request_envelope make_backup_request(const request_context& context, std::size_t partition,
                                      const backup_step& step) {
-  // No entity receives the request. A node of data format 5 finds the partition by the slot.
+  // No entity receives the request.
   auto request = context.make_request(controller_id(), request_mode::backup, packed(step));
   request.partition = static_cast<keys::partition_number>(partition);
-  request.to.slot =
-      initial_slots_of(*request.partition, context.services().ports.partitions.initial_count())
-          .first;
   return request;
 }
 

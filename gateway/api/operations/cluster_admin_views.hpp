@@ -19,14 +19,13 @@ struct node_summary {
   std::string state;  ///< the node's state: active, draining or removed
   bool reachable;     ///< true if the responding node is connected to the listed node
   std::string region;
-  std::string http;        ///< address of the public listener
-  std::string admin;       ///< address of the admin listener
-  std::uint64_t leaders;   ///< number of partitions that the node leads
-  std::uint64_t replicas;  ///< number of replicas on the node, including learners
-  // Nodes of the previous version do not send these members.
-  std::optional<std::string> role = {};  ///< all, gateway or data
-  std::optional<std::vector<std::string>> labels = {};
-  std::optional<std::string> links = {};      ///< address at which other nodes join and connect
+  std::string http;                      ///< address of the public listener
+  std::string admin;                     ///< address of the admin listener
+  std::uint64_t leaders;                 ///< number of partitions that the node leads
+  std::uint64_t replicas;                ///< number of replicas on the node, including learners
+  std::optional<std::string> role = {};  ///< all, gateway or data; empty in a node's local view
+  std::vector<std::string> labels = {};
+  std::string links = {};                     ///< address at which other nodes join and connect
   since_format<9, bool> in_maintenance = {};  ///< only ever true
 };
 RESALEHUB_DESCRIBE(node_summary, node, state, reachable, region, http, admin, leaders, replicas,
@@ -38,7 +37,7 @@ struct replica_summary {
   bool is_leader;
   std::uint64_t index;   ///< of the last log entry that the leader knows the replica to have
   std::uint64_t behind;  ///< entries after that one in the leader's log
-  since_format<9, std::uint64_t> snapshot_bytes = {};  ///< received so far; only on request
+  std::optional<std::uint64_t> snapshot_bytes = {};  ///< of a snapshot that it is receiving
 };
 RESALEHUB_DESCRIBE(replica_summary, partition, node, is_leader, index, behind, snapshot_bytes)
 
@@ -48,9 +47,8 @@ struct partition_summary {
   std::vector<std::string> replicas;  ///< names of the nodes with a voting replica
   std::vector<std::string> learners;  ///< names of the nodes whose replica does not vote yet
   std::optional<std::string> home = {};  ///< the region that should lead
-  /// Nodes of the previous version do not send these two.
-  std::optional<std::uint32_t> first_slot = {};
-  std::optional<std::uint32_t> slots = {};  ///< 0 after a merge
+  std::uint32_t first_slot = 0;
+  std::uint32_t slots = 0;  ///< 0 after a merge
 };
 RESALEHUB_DESCRIBE(partition_summary, partition, leader, replicas, learners, home, first_slot,
                    slots)

@@ -69,7 +69,7 @@ api_resource node_health_routes() {
               {.at = {http_method::get, "/admin/health"},
                .summary = "Lists what this node knows about the health of all nodes.",
                .description = "It works without a majority. `state` is `well`, `unreachable`, "
-                              "`unknown` for a node of an older version, or the reason why the "
+                              "`unknown` for a node that has not reported, or the reason why the "
                               "node leads nothing. Later versions may add reasons.",
                .handler = list_node_health,
                .responses = {json_response_spec<std::vector<node_health>>()}})}};

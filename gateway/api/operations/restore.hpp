@@ -9,7 +9,7 @@ struct restore_status {
   std::optional<instant> moment;  ///< null if the market was never restored
   std::optional<instant> restored_at;
   bool money_paused;
-  std::optional<bool> is_copy = false;  ///< nodes of the previous version do not send it
+  bool is_copy = false;
 };
 RESALEHUB_DESCRIBE(restore_status, moment, restored_at, money_paused, is_copy)
 

@@ -74,9 +74,7 @@ handler_result list_campaign_days(request_context& context) {
 
 handler_result record_ad_event(request_context& context, const ad_event_body& body) {
   const auto& services = context.services();
-  const auto keys = advertising_keys(services.keys, services.ports.entities.cluster_format());
-  auto claims = read_ad_token(keys.signing, body.token.value, services.now());
-  if (!claims) claims = read_ad_token(keys.also_valid, body.token.value, services.now());
+  const auto claims = read_ad_token(services.keys.advertising, body.token.value, services.now());
   if (!claims) co_return invalid_field("/token", code::validation_failed, "is invalid or expired");
   auto request = context.request_to(
       claims->campaign, campaign::record{.type = body.type, .click_price = claims->click_price});

@@ -29,16 +29,4 @@ TEST_CASE("the derived keys never change") {
   CHECK(start_of_key(all.advertising) == 0x6af1);
 }
 
-TEST_CASE("uploads and advertising get their own keys at the gate, and accept both") {
-  const auto all = derive_secrets({7});
-  const auto check_keys = [&](auto keys_in, const secret_key& own, const secret_key& old) {
-    CHECK(keys_in(all, 8).signing == old);
-    CHECK(keys_in(all, 8).also_valid == own);
-    CHECK(keys_in(all, 9).signing == own);
-    CHECK(keys_in(all, 9).also_valid == old);
-  };
-  check_keys(upload_keys, all.upload, all.api_key);
-  check_keys(advertising_keys, all.advertising, all.picture);
-}
-
 }  // namespace resalehub

@@ -2,18 +2,15 @@
 
 import pytest
 
-from harness import releases
 from harness.client import Client, RetryingClient, fresh_key
-from harness.node import Node
 from harness.operating import member_options, wait_until_replicated
 from harness.shims import ShiftedClock
-from harness.story import PASSWORD, Market, RetryingMarket
+from harness.story import PASSWORD, RetryingMarket
 from harness.waiting import wait_until
 
 HAS_SHIFTED_CLOCK = True
 HOUR = 3600
 AFTER_GRACE_TIME = 33
-ROUTE_OF_FORMAT_9 = "/v1/extras/unknown/withdrawal"
 
 
 def refresh(node, session, key=None):
@@ -93,29 +90,3 @@ def test_a_repetition_works_at_another_node_after_a_restart(start_node):
             again = refresh(one, old, key).expect(200)
             assert again["refresh_token"] == lost["refresh_token"]
             read_me(one, again).expect(200)
-
-
-def test_a_key_is_ignored_until_the_format_gate_opens():
-    release = releases.Release("7ff55907")  # data format 8
-    with release.make_clock() as clock:
-        stopped = Node(release.market["options"], clock=clock)
-        release.extract("data", stopped.directory)
-        with stopped as node:
-            person, key = Market(node.http).person(), fresh_key()
-            other_session, _ = person.log_in()
-            refresh(node, other_session, key).expect(200)
-            renewed = refresh(node, person.session, key).expect(200)
-            clock.advance(AFTER_GRACE_TIME)
-            refresh(node, other_session, key).expect_problem(401, "session_revoked")
-            person.api.get(ROUTE_OF_FORMAT_9).expect_problem(409, "invalid_transition")
-
-            wait_until(lambda: all(one["program_format"]
-                                   for one in releases.format_status(node)["nodes"]),
-                       "the node has reported its format", 60)
-            releases.output_of("ctl", "--admin", node.admin, "format", "--open")
-            # The gateway learns of the open gate later than `ctl format` shows it.
-            wait_until(lambda: person.api.get(ROUTE_OF_FORMAT_9).status == 404,
-                       "a route of format 9 is no longer refused", 60)
-            refresh(node, renewed, key).expect(200)
-            clock.advance(HOUR)
-            refresh(node, renewed, key).expect(200)

@@ -133,7 +133,7 @@ export function Shipping({ checkout, checks: { refused }, onChange, onEdit }: Sh
   );
 }
 
-/** Leaves out the empty parts, too: during an upgrade, a node of the previous version knows no `post_number`. */
+/** Leaves out the empty parts, too, so that two addresses can be compared as JSON. */
 const withoutId = ({ id: _, ...address }: Omit<Address, 'id'> & { id?: string }) =>
   Object.fromEntries(Object.entries(address).filter(([, part]) => part !== null)) as Omit<Address, 'id'>;
 

@@ -81,8 +81,6 @@ function FileSteps({ file, onStarted }: { file: File; onStarted: () => Promise<u
     // Some sellers number each file from 1, and its rows then have other titles than their listings.
     if (updates.known > 1 && updates.changed.title === updates.known) change({ mode: 'add' });
   }
-  // A cluster that is being upgraded does not have that mode yet.
-  if (updatesKnown && error instanceof Problem && error.code === 'invalid_transition') change({ mode: 'add' });
   const start = useAction(() => startImport(file, choices).then(onStarted));
 
   // A question stays after it was answered, so that the answer can be changed.
