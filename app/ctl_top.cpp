@@ -92,7 +92,6 @@ void set_rates(const metrics_sample& before, const metrics_sample& after, top_ro
   row.syncs_per_s = per_second(before.log_syncs, after.log_syncs);
   row.p99_us = p99_us_between(before, after);
   row.entities_loaded = after.entities_loaded;
-  row.awake = row.entities_loaded;
 }
 
 std::string format_top(const std::vector<top_row>& rows) {

@@ -44,10 +44,9 @@ struct top_row {
   std::optional<std::int64_t> p99_us;
   std::optional<std::int64_t> entities_loaded;
   std::optional<std::int64_t> syncs_per_s;
-  std::optional<std::int64_t> awake;  ///< the old name of `entities_loaded`
 };
 RESALEHUB_DESCRIBE(top_row, node, state, leaders, replicas, commits_per_s, reads_per_s, p99_us,
-                   entities_loaded, syncs_per_s, awake)
+                   entities_loaded, syncs_per_s)
 
 void set_rates(const metrics_sample& before, const metrics_sample& after, top_row& row);
 

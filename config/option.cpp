@@ -121,10 +121,6 @@ std::optional<std::string> any_option::set(std::string_view text, std::string so
   return refused;
 }
 
-std::optional<std::string> renamed_option::parse_and_set(std::string_view text) {
-  return successor_.set(text, "old name " + std::string{name()});
-}
-
 template <class T>
 std::optional<std::string> option<T>::parse_and_set(std::string_view text) {
   T value{};

@@ -57,8 +57,6 @@ class any_option {
   virtual std::string text() const = 0;            ///< the value as text, which `set` accepts
   virtual std::string json() const = 0;            ///< the value as JSON
   virtual std::string allowed_values() const = 0;  ///< allowed values, e.g. "0 to 65535"
-  /// Returns the option that has replaced this one, or null.
-  virtual const any_option* successor() const { return nullptr; }
 
  protected:
   virtual std::optional<std::string> parse_and_set(std::string_view text) = 0;
@@ -116,24 +114,6 @@ class option final : public any_option {
   T value_;
   option_bounds bounds_;
   std::vector<std::string_view> words_;
-};
-
-/// The earlier name of an option. It shows and sets the value of its successor.
-class renamed_option final : public any_option {
- public:
-  renamed_option(option_list& all, std::string_view name, any_option& successor,
-                 std::string_view sentence)
-      : any_option(all, name, sentence), successor_(successor) {}
-
-  std::string text() const override { return successor_.text(); }
-  std::string json() const override { return successor_.json(); }
-  std::string allowed_values() const override { return successor_.allowed_values(); }
-  const any_option* successor() const override { return &successor_; }
-
- private:
-  std::optional<std::string> parse_and_set(std::string_view text) override;
-
-  any_option& successor_;
 };
 
 extern template class option<std::int64_t>;

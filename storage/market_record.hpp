@@ -48,8 +48,6 @@ struct market_record {
 
   /// An older market keeps the defaults with which it has always run.
   bool has_safe_defaults() const { return first_format >= 7; }
-  /// A migrated market also serves the renamed metrics under the names that its operator knows.
-  bool has_old_metric_names() const { return first_format < oldest_data_format; }
 };
 RESALEHUB_DESCRIBE(market_record, first_format, payments, automatic_partitions, generation,
                    is_mode_from_browser)

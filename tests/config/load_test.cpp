@@ -162,25 +162,6 @@ TEST_CASE("a flag may name the file of a secret, but not contain the secret") {
         "mail.password: the file /missing is empty or cannot be read");
 }
 
-TEST_CASE("an old name sets its successor, from any source, and gets a warning") {
-  options all;
-  CHECK(find_outdated_options(all).empty());
-  REQUIRE(loaded(all, "[checkout]\nhold_ms = '2s'") == "ok");
-  CHECK(*all.checkout_reservation_ms == milliseconds{2000});
-  REQUIRE(with_environment(all, "RESALEHUB_LIMITS_ASKS_IN_FLIGHT_PER_PARTITION=7") == "ok");
-  CHECK(*all.limits_requests_per_partition == 7);
-  const auto warnings = find_outdated_options(all);
-  REQUIRE(warnings.size() == 2);
-  CHECK_THAT(warnings[0], Catch::StartsWith("checkout.hold_ms (file") &&
-                              Catch::EndsWith("write checkout.reservation_ms"));
-  CHECK_THAT(warnings[1], Catch::EndsWith("write limits.requests_per_partition"));
-
-  CHECK_THAT(with_environment(all, "RESALEHUB_CHECKOUT_HOLD_MS=1"),
-             Catch::StartsWith("checkout.hold_ms") && Catch::Contains("not within"));
-  REQUIRE(with_environment(all, "RESALEHUB_CHECKOUT_RESERVATION_MS=300") == "ok");
-  CHECK(all.checkout_hold_ms.text() == "300");
-}
-
 TEST_CASE("a flag may contain admin.token only in development, and no other secret") {
   const auto load = [](options& all, const char* stage, const char* name) {
     const flags from{.config_file = "", .given = {{name, "a-secret"}, {"stage", stage}}};

@@ -13,7 +13,6 @@ import { lowerToOldestBrowsers } from '../browsers/plugins.ts';
 import { addressOf, indexPath } from './addresses.ts';
 import { renderLayout, type Site } from './layout.ts';
 import { type Page, renderPage } from './markdown.ts';
-import { movedPages, renderRedirect } from './moved_pages.ts';
 import { readParts } from './navigation.ts';
 import { searchEntries } from './search_entries.ts';
 
@@ -76,6 +75,5 @@ process.chdir(sources);
 const site = { ...assets, parts: readParts(readFileSync(indexPath, 'utf8')), isStatic: kind === 'static' };
 const pages = await writePages(site, folder);
 writeFileSync(`${folder}/search.json`, JSON.stringify(pages.flatMap((page) => searchEntries(site.parts, page))));
-for (const [from, to] of Object.entries(movedPages)) writeFileSync(`${folder}/${from}`, renderRedirect(from, to));
 const licences = licenceFiles.map((name) => `== ${name}\n\n${readFileSync(`${here}/../node_modules/${name}`, 'utf8')}`);
 writeFileSync(`${folder}/licences.txt`, licences.join('\n\n'));

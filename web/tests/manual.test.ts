@@ -3,10 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 
 import { expect, test } from 'vitest';
 
-import { addressOf, indexPath } from '../manual/addresses';
+import { indexPath } from '../manual/addresses';
 import { createSearch } from '../manual/browser/search_index';
 import { renderPage } from '../manual/markdown';
-import { movedPages, renderRedirect } from '../manual/moved_pages';
 import { readParts } from '../manual/navigation';
 import { searchEntries } from '../manual/search_entries';
 
@@ -49,13 +48,4 @@ test('a guide ranks above other pages with the same words', () => {
 
 test('a word that only the reference has is found there', () => {
   expect(search('resalehub_payouts_stuck').map(({ id }) => id.split('#')[0])).toContain('reference/metrics.html');
-});
-
-test('a former address leads to a page that exists, and hides none', () => {
-  const addresses = paths.map(addressOf);
-  for (const [from, to] of Object.entries(movedPages)) {
-    expect(addresses).not.toContain(from);
-    expect(addresses).toContain(to);
-  }
-  expect(renderRedirect('rules/a.html', 'market/b.html')).toContain('content="0; url=../market/b.html"');
 });

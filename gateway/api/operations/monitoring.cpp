@@ -9,7 +9,7 @@ namespace {
 
 struct health_view {
   std::string status;  //!< `ok` for `/healthz`, and `ready` for `/readyz`.
-  //! Set by `/readyz` if the node is in maintenance, or cannot reach a running peer.
+  //! Set by `/readyz` if the node serves, but is not well, such as with a slow disk.
   since_format<9, std::string> detail = {};
 };
 RESALEHUB_DESCRIBE(health_view, status, detail)

@@ -1,15 +1,11 @@
 #include "gateway/api/operations/node_monitor.hpp"
 
-#include <algorithm>
 #include <map>
 #include <tuple>
-
-#include "gateway/api/operations/old_metric_names.hpp"
 
 namespace resalehub {
 
 void node_monitor::attach_node(node& running) {
-  has_old_metric_names_ = running.directory().identity().market.has_old_metric_names();
   add_metrics(running.metrics());
   node_ = &running;
 }
@@ -33,21 +29,11 @@ std::string node_monitor::not_ready_reason() const {
          std::to_string(running->disk_space().free_bytes) + " bytes are free.";
 }
 
-/// Strict clients of version 0.4.0 refuse a new field, so it exists only for maintenance, and
-/// for a cut link, which made that version answer 503.
 std::string node_monitor::ready_remark() const {
-  const auto health = node_.load()->admin().health();
-  const auto& own = health->own();
-  const bool lacks_running_peer = std::ranges::any_of(
-      health->nodes, [&](const auto& one) { return health->has_lost(one.first); });
-  const bool is_named = own.cause == ailment::maintenance ||
-                        (own.cause == ailment::missing_link && lacks_running_peer);
-  return is_named ? own.sentence : "";
+  return node_.load()->admin().health()->own().sentence;
 }
 
-std::string node_monitor::metrics_text() const {
-  return has_old_metric_names_ ? metrics_text_with_old_names(all_) : resalehub::metrics_text(all_);
-}
+std::string node_monitor::metrics_text() const { return resalehub::metrics_text(all_); }
 
 void node_monitor::count_request(std::string_view method, std::string_view route, int status,
                                  std::int64_t took_us) {

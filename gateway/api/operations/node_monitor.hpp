@@ -45,7 +45,6 @@ class node_monitor final : public node_status {
                                 "Time from receiving a whole request to sending its response.",
                                 {"route", "status"}};
   duration_histogram api_durations_;
-  bool has_old_metric_names_ = false;
   std::atomic<node*> node_{nullptr};
   std::atomic<bool> marked_not_ready_{false};
 };

@@ -16,13 +16,12 @@ def region(page, name):
     return page.get_by_role("region", name=name, exact=True)
 
 
-def test_operator_signs_in_finds_an_account_and_is_sent_to_the_shop_for_disputes(browse):
+def test_operator_signs_in_and_finds_an_account(browse):
     with ProtectedNode(environment={"RESALEHUB_ADMIN_TOKEN": TOKEN}) as node:
         ada, page = Market(node.http, node.admin).person(), browse()
-        page.goto(f"http://{node.admin}/console#disputes")
+        page.goto(f"http://{node.admin}/console")
         page.get_by_label("Admin token").fill(TOKEN)
         button(page, "Continue").click()
-        expect(page.get_by_text("/staff/disputes")).to_be_visible()
         page.get_by_label("Id of an entity").fill(ada.email)
         button(page, "Inspect").click()
         expect(page.get_by_role("heading", name=ada.id)).to_be_visible()

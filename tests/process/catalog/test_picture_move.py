@@ -85,7 +85,7 @@ def test_backups_from_before_and_after_the_move_have_their_pictures(
     pictures = add_pictures(seller, 5)
     files = files_of(node, pictures)
     before = backups.create(node)[0]
-    assert "pictures" not in [one["service"] for one in api.get(SERVICES).expect(200)["data"]]
+    assert "pictures" in [one["service"] for one in api.get(SERVICES).expect(200)["data"]]
 
     assert enter(api, form_of(bucket.options))["passed"]
     wait_until_moved(api)

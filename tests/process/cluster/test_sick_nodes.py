@@ -67,7 +67,7 @@ def test_both_ends_of_a_cut_link_keep_selling(start_node):
 
     ctl(third, "fault", "end")  # n1 has the fault, and only n2 reaches it
     wait_for_states(first, "recovering", "well", "recovering")
-    assert Client(third.admin).get("/readyz").expect(200) == {"status": "ready"}
+    assert Client(third.admin).get("/readyz").expect(200)["detail"].startswith("n3 ")
 
 
 def test_faults_of_nodes_need_the_option_and_the_names_of_nodes(start_node):

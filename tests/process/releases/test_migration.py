@@ -187,10 +187,6 @@ def test_nobody_is_notified(migrated):
         assert sign_in(migrated, email).api.get_all("/v1/notifications") == []
 
 
-def test_the_old_metric_names_are_served(migrated):
-    assert b"\nresalehub_entities_awake " in Client(migrated.admin).get("/metrics").body
-
-
 # -- work in progress ------------------------------------------------------------------------------
 
 
@@ -299,7 +295,6 @@ def test_a_node_that_was_behind_gives_an_earlier_market_and_grows_to_a_cluster(c
         with Node({"node.name": "shop-2", "join": f"127.0.0.1:{port}"},
                   cluster.clock.environment) as joined:
             sign_in(joined, "ada@example.org")
-            assert b"\nresalehub_entities_awake " in Client(joined.admin).get("/metrics").body
 
 
 # -- refusals and interruptions --------------------------------------------------------------------

@@ -41,19 +41,6 @@ function TokenForm({ error }: { error: Error }) {
   );
 }
 
-/** For bookmarks of the desk that the console used to have. */
-function DisputesHaveMoved({ id }: { id?: string }) {
-  return (
-    <>
-      <h1>Disputes are decided in the shop</h1>
-      <p>
-        Open <code>/staff/disputes{id && `/${id}`}</code> there, with an account that has a role:{' '}
-        <code>resalehub ctl roles EMAIL administrator</code>. The routes below <code>/admin/disputes</code> still work.
-      </p>
-    </>
-  );
-}
-
 async function inspect(typed: string) {
   let id = typed;
   if (typed.includes('@')) {
@@ -74,7 +61,6 @@ function Console() {
     if (access.isPending) return null;
     if (access.error instanceof TokenNeeded) return <TokenForm error={access.error} />;
     if (page === 'entities' && id) return <Entity key={id} id={id} asOf={Number(version ?? 0)} />;
-    if (page === 'disputes') return <DisputesHaveMoved id={id} />;
     return page === 'sandbox' ? <Sandbox /> : <Cluster />;
   }
 
