@@ -106,6 +106,14 @@ result<operator_texts> read_operator_texts(std::string_view json) {
   return read;
 }
 
+std::optional<std::string> message_files::shop_name() const {
+  std::optional<std::string> name;
+  for (const auto& [language, file] : languages)
+    if (file.texts.contains(shop_name_key) && (!name || language == "en"))
+      name = file.texts.at(shop_name_key);
+  return name;
+}
+
 result<message_files> message_files::load(const std::string& folder) {
   message_files files{.languages = {}, .layout = std::string{built_in_mail_layout}};
   if (folder.empty()) return files;

@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -43,6 +44,9 @@ struct message_files {
 
   /// `folder` may be empty. The detail of an error is a sentence for the operator.
   static result<message_files> load(const std::string& folder);
+
+  /// Returns the word `shop` of the English file, or else of the first file that has it.
+  std::optional<std::string> shop_name() const;
 };
 
 }  // namespace resalehub

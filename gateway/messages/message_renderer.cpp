@@ -48,8 +48,6 @@ std::string html_in_layout(const message_renderer& renderer,
                            const market::active_settings& settings, const message_texts& texts,
                            const mail_page& page) {
   const auto& colours = settings.palette().light;
-  // The name stands on yellow until the owner has chosen a colour.
-  const auto tint = settings.revision() == 0 ? std::string{"#ffd83d"} : colours.action_soft;
   const auto to_settings =
       html_link(renderer.site_url + "/notifications/settings", texts.line("mail.settings"));
   return fill_placeholders(
@@ -59,7 +57,7 @@ std::string html_in_layout(const message_renderer& renderer,
        {"logo", html_logo(renderer.site_url, settings.document())},
        {"name_style", is_name_in_logo(settings.document()) ? "display: none; " : ""},
        {"action", colours.action},
-       {"tint", tint},
+       {"tint", colours.action_soft},
        {"subject", escape_html(page.subject)},
        {"content", page.content},
        {"footer", page.footer + (page.links_to_settings ? to_settings : "")}});
@@ -167,10 +165,8 @@ mail_page render_mail_body(const messaging::outgoing_message& message, const mai
       const auto url = site_url + mailed_path(keys, message, notice.link);
       const auto label = texts.line("mail.open");
       out.text += url + "\n";
-      // An upgrade alone does not change the messages of the data formats 5 and 6.
-      const bool has_button = !is_digest(message) && !is_json_object(notice.values);
-      page.content += has_button ? html_button(url, label, button_colour)
-                                 : "<p>" + html_link(url, label) + "</p>\n";
+      page.content += is_digest(message) ? "<p>" + html_link(url, label) + "</p>\n"
+                                         : html_button(url, label, button_colour);
     }
     for (const auto& section : legal_sections(notice, facts[i], site_url, texts)) {
       out.text += "\n" + section.title + "\n" + section.text + "\n";

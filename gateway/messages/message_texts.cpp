@@ -68,12 +68,6 @@ message_texts::message_texts(const message_files& files, const market::active_se
   if (const auto& offered = settings.document().languages; !offered.empty())
     add_language(files, offered.front().code.value);
   add_language(files, "en");
-  if (settings.revision() != 0) return;
-  for (const auto& one : languages_) {
-    if (one.of_operator == nullptr || !one.of_operator->texts.contains(shop_name_key)) continue;
-    market_name_ = one.of_operator->texts.at(shop_name_key);
-    break;
-  }
 }
 
 void message_texts::add_language(const message_files& files, std::string_view tag) {
@@ -139,36 +133,30 @@ const std::string* message_texts::find_operator_word(const std::string& key) con
   return file != nullptr ? find_text_entry(file->texts, key) : nullptr;
 }
 
-std::string message_texts::format_value(const money& amount, value_style style) const {
+std::string message_texts::format_value(const money& amount) const {
   if (const auto* separator = find_operator_word(decimal_separator_key))
     return to_text(amount, *separator);
-  if (style == value_style::plain) return to_text(amount, language() == "de" ? "," : ".");
   return format_money(amount, language());
 }
 
 /// Rounds up to whole hours, so that no text promises money too early.
-std::string message_texts::format_value(milliseconds period, value_style) const {
+std::string message_texts::format_value(milliseconds period) const {
   const std::int64_t hours = std::chrono::ceil<std::chrono::hours>(period).count();
   return hours % 24 == 0 ? line("mail.days", {{"count", hours / 24}})
                          : line("mail.hours", {{"count", hours}});
 }
 
-std::string message_texts::format_value(const std::map<std::string, std::int64_t>& counts,
-                                        value_style) const {
+std::string message_texts::format_value(const std::map<std::string, std::int64_t>& counts) const {
   std::string listed;
   for (const auto& [kind, count] : counts)
     listed += (listed.empty() ? "" : ", ") + line("mail.work." + kind, {{"count", count}});
   return listed;
 }
 
-std::string message_texts::format_value(instant at, value_style style) {
+std::string message_texts::format_value(instant at) {
   // The operator's pattern gets UTC, which it may name.
   if (const auto* pattern = find_operator_word(time_pattern_key))
     return fill_utc_time(*pattern, at);
-  if (style == value_style::plain)
-    return fill_utc_time(language() == "de" ? "{day}.{month}.{year}, {time} Uhr (UTC)"
-                                            : "{year}-{month}-{day} {time} UTC",
-                         at);
   if (!times_) {
     // The reader may live elsewhere than the market, so the market's zone is named.
     const bool has_own_zone = is_time_zone(reader_zone_);
@@ -239,10 +227,9 @@ message_arguments message_texts::arguments_of(const notice_facts& facts) const {
   if (!facts.name.empty()) found["name"] = facts.name;
   if (!facts.town.empty())
     found["destination"] = facts.town + ", " + country_name(facts.country, language());
-  if (facts.postage) found["postage"] = format_value(*facts.postage, value_style::local);
-  if (facts.withheld) found["withheld"] = format_value(*facts.withheld, value_style::local);
-  if (facts.label_price)
-    found["label_price"] = format_value(*facts.label_price, value_style::local);
+  if (facts.postage) found["postage"] = format_value(*facts.postage);
+  if (facts.withheld) found["withheld"] = format_value(*facts.withheld);
+  if (facts.label_price) found["label_price"] = format_value(*facts.label_price);
   if (!facts.postage_paid_by.empty()) found["postage_paid_by"] = facts.postage_paid_by;
   found["return_kind"] = facts.return_kind.empty() ? "unstated" : facts.return_kind;
   if (facts.is_leading) found["bid"] = *facts.is_leading ? "leading" : "outbid";
@@ -263,13 +250,9 @@ rendered_notice message_texts::render(const messaging::notice& notice, const not
   const auto name = template_name_of(notice, *fields);
   if (fields->buyer_price) fields->amount = fields->buyer_price;
   if (!facts.items.empty()) fields->title = facts.items.front().title;
-  // The values are JSON in the data formats 5 and 6. An upgrade alone does not reword such a
-  // notice.
-  const bool is_kept_plain = is_json_object(notice.values) && settings_.revision() == 0;
-  const auto style = is_kept_plain ? value_style::plain : value_style::local;
   members_of<messaging::notice_fields>.for_each([&](auto member) {
     const auto& field = member.of(&*fields);
-    if (auto value = field ? format_value(*field, style) : ""; !value.empty())
+    if (auto value = field ? format_value(*field) : ""; !value.empty())
       arguments.emplace(member.name, std::move(value));
   });
   arguments.emplace("market", market_name_);

@@ -43,7 +43,7 @@ class message_texts {
   const std::string& language() const { return languages_.front().code; }
   const std::string& market_name() const { return market_name_; }
   const market::active_settings& settings() const { return settings_; }
-  std::string time(instant at) { return format_value(at, value_style::local); }
+  std::string time(instant at) { return format_value(at); }
 
   /// Returns the text of a key such as "mail.open", or the key if it is unknown.
   std::string text(const std::string& key, message_arguments arguments = {}) const;
@@ -61,8 +61,6 @@ class message_texts {
     const operator_texts* of_operator;
     const messages_by_key* built_in;
   };
-  /// `plain` is "45.00 EUR" and "2027-03-01 12:00 UTC".
-  enum class value_style { local, plain };
   enum class if_value_missing { leave_gap, drop_text };
 
   void add_language(const message_files& files, std::string_view tag);
@@ -75,16 +73,14 @@ class message_texts {
                           const message_arguments& arguments) const;
   std::string list_items(const std::vector<notice_item>& items) const;
   message_arguments arguments_of(const notice_facts& facts) const;
-  std::string format_value(const std::string& text, value_style) const { return text; }
-  std::string format_value(std::int64_t number, value_style) const {
-    return std::to_string(number);
-  }
-  std::string format_value(const entity_id&, value_style) const { return {}; }
-  std::string format_value(const money& amount, value_style style) const;
-  std::string format_value(milliseconds period, value_style) const;
-  std::string format_value(instant at, value_style style);
+  std::string format_value(const std::string& text) const { return text; }
+  std::string format_value(std::int64_t number) const { return std::to_string(number); }
+  std::string format_value(const entity_id&) const { return {}; }
+  std::string format_value(const money& amount) const;
+  std::string format_value(milliseconds period) const;
+  std::string format_value(instant at);
   /// Lists the rows of the staff's list "To do" by their kinds.
-  std::string format_value(const std::map<std::string, std::int64_t>& counts, value_style) const;
+  std::string format_value(const std::map<std::string, std::int64_t>& counts) const;
 
   const market::active_settings& settings_;
   std::string reader_zone_;

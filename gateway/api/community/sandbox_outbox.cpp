@@ -23,8 +23,6 @@ task<rendered_message> render_sandbox_message(const request_context& context,
   const auto& services = context.services();
   auto notices = notices_of(message);
   auto facts = co_await look_up_facts(context.loop, std::move(notices));
-  // The sandbox renders its stored mails at each read, and an upgrade must not reword them.
-  for (auto& one : facts) one.order_numbers.clear();
   co_return services.options.messages->render(message, *services.settings(), services.keys,
                                               std::move(facts));
 }

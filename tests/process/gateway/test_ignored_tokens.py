@@ -17,12 +17,12 @@ def test_every_response_to_an_expired_token_says_so_and_is_not_stored(market, cl
     assert marks_of(seller.api.get(draft)) == (200, None, "no-store")
     clock.advance(TOKEN_LIFETIME_AND_SKEW)
 
-    shown = seller.api.get(public)
+    shown, profile = seller.api.get(public), f"/v1/users/{seller.id}"
     assert marks_of(shown) == (200, "expired", "no-store")
     for response, status in [
         (seller.api.get(draft), 404),
         (seller.api.head(draft), 404),
-        (seller.api.get(public, headers={"If-None-Match": shown.etag}), 304),
+        (seller.api.get(profile, headers={"If-None-Match": seller.api.get(profile).etag}), 304),
         (seller.api.get(f"{public}?colour=red"), 400),
         (seller.api.get("/v1/listings"), 200),
     ]:

@@ -26,7 +26,7 @@ def test_a_listing_from_draft_to_restocked(market, seller, buyer):
     seen = market.visitor().get(path)
     assert seen.expect(200)["status"] == "published"
     again = market.visitor().get(path, headers={"If-None-Match": seen.etag})
-    assert (again.status, again.body) == (304, b"")
+    assert again.expect(200) == seen.json  # the fees may have changed, which its version hides
 
     seller.change_status(published, "pause")
     buyer.api.post_with_key(

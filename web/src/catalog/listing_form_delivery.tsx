@@ -1,7 +1,6 @@
 /** The part of the listing form in which the seller chooses a parcel size, an own price or pick-up. */
 import './listing_delivery.css';
 
-import { useEffect } from 'react';
 import { FieldError } from 'react-aria-components/FieldError';
 import { Label } from 'react-aria-components/Label';
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
@@ -9,7 +8,7 @@ import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
 import { countryChoices, offeredCountries } from '../market/countries';
 import { limitsOf } from '../market/delivery_table';
 import { useHomeCountry } from '../market/home_country';
-import { isLifted, reloadStorefront, translate, useStorefront } from '../market/storefront';
+import { isLifted, translate, useStorefront } from '../market/storefront';
 import { countryName, formatMoney, type Money, parseMoney } from '../texts/format';
 import { currentLanguage, useTexts } from '../texts/language';
 import { Checkbox } from '../ui/forms/checkbox';
@@ -33,10 +32,8 @@ const cheapest = (prices: (Money | undefined)[]) =>
 
 export function DeliveryFields({ value, onChange, item }: DeliveryFieldsProps) {
   const t = useTexts();
-  const { revision, delivery: table, currency, safeguards } = useStorefront();
+  const { delivery: table, currency, safeguards } = useStorefront();
   useHomeCountry(); // loads the addresses, whose country is the default
-  // A market that has saved no settings may be in an upgrade, during which listings cannot have sizes.
-  useEffect(() => void (revision === 0 && reloadStorefront()), [revision]);
   const choice = resolveDelivery(value, item);
   const { way, from, priceTo } = choice;
   const set = (members: DeliveryEntry) => onChange({ ...value, ...members });

@@ -68,7 +68,7 @@ TEST_CASE("only sellers create listings, and drafts are visible only to their se
 TEST_CASE("an unchanged resource is answered with 304") {
   gateway_fixture api;
   const auto anna = api.sign_up("anna");
-  const std::string path = "/v1/listings/" + api.sell(anna, 1000, 1)["id"].get<std::string>();
+  const std::string path = "/v1/users/" + anna.id;
   const auto first = api.call("GET", path);
   CHECK(first.fields.at("Vary") == "Authorization, Cookie");
   const std::map<std::string, std::string> known{{"if-none-match", first.fields.at("ETag")}};
@@ -78,7 +78,8 @@ TEST_CASE("an unchanged resource is answered with 304") {
   for (const auto* name : {"ETag", "Cache-Control", "Vary"})
     CHECK(again.fields.at(name) == first.fields.at(name));
   CHECK(api.call("GET", path + "x", {.fields = known}).status == 404);
-  REQUIRE(api.call("PATCH", path, {.token = anna.token, .body = {{"title", "Red"}}}).status == 200);
+  REQUIRE(api.call("PATCH", "/v1/me", {.token = anna.token, .body = {{"display_name", "Annie"}}})
+              .status == 200);
   CHECK(api.call("GET", path, {.fields = known}).status == 200);
 }
 

@@ -39,13 +39,13 @@ TEST_CASE_METHOD(sending_market, "a mail has the market's name, logo and colour"
              Contains(R"(alt="Vélo Vert")") && Contains(R"(<b style="display: none;)"));
 }
 
-TEST_CASE_METHOD(sending_market, "the operator names the market until the owner has saved",
+TEST_CASE_METHOD(sending_market, "the operator's English name for the market comes first",
                  "[notifications]") {
+  CHECK_FALSE(files.shop_name());
+  add_file("de", R"({"words": {"shop": "Toms Laden"}})");
+  CHECK(files.shop_name() == "Toms Laden");
   add_file("en", R"({"words": {"shop": "Tom's Shop"}})");
-  document.name = "Second Wheel";
-  CHECK(mail(sold).sender_name == "Second Wheel");
-  revision = 0;
-  CHECK(mail(sold).sender_name == "Tom's Shop");
+  CHECK(files.shop_name() == "Tom's Shop");
 }
 
 TEST_CASE_METHOD(sending_market, "the values of a digest cannot inject anything",
@@ -105,9 +105,7 @@ TEST_CASE_METHOD(sending_market, "each channel says who bought what, and all of 
 
 TEST_CASE_METHOD(sending_market, "each channel tells a member from staff", "[notifications]") {
   const messaging::notice unread{.name = "room.unread", .values = "{}"};
-  CHECK_THAT(mail(unread).text, !Contains("member"));  // as an earlier version has stored it
   document.name = "Shop";
-  document.safeguards = market::safeguard_settings{.on = true};
   document.languages[0].texts["mail.origin.member"] = "Trust this.";
   const std::string origin = "From a member, not from Shop.";
   for (const auto& body : {mail(unread).text, mail(unread).html.value()})

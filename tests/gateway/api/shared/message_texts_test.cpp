@@ -71,18 +71,14 @@ TEST_CASE_METHOD(sample_market, "a text falls back to the market's first languag
   CHECK(render(untracked, {"fi"}).subject == "On its way: Lamp");
 }
 
-TEST_CASE_METHOD(sample_market, "a notice of format 6 stays plain until the settings are saved",
+TEST_CASE_METHOD(sample_market, "a notice reads the same before the settings are saved",
                  "[notifications]") {
-  const auto local = render(sold, {"en"}).text;
+  const auto saved = render(sold, {"en"}).text;
   revision = 0;
-  CHECK(render(sold, {"en", "Asia/Tokyo"}).text ==
-        "The buyer paid 1250.05 EUR. Please ship or hand over the order by 2027-03-01 12:00 UTC.");
-  CHECK(render(sold, {"de"}).text ==
-        "Die Bestellung über 1250,05 EUR ist bezahlt. "
-        "Bitte verschicke oder übergib sie bis 01.03.2027, 12:00 Uhr (UTC).");
-  auto of_format_7 = sold;
-  of_format_7.values = packed(*decode_any_format<messaging::notice_fields>(sold.values));
-  CHECK(render(of_format_7, {"en"}).text == local);
+  CHECK(render(sold, {"en"}).text == saved);
+  auto as_message_pack = sold;
+  as_message_pack.values = packed(*decode_any_format<messaging::notice_fields>(sold.values));
+  CHECK(render(as_message_pack, {"en"}).text == saved);
 }
 
 TEST_CASE_METHOD(sample_market, "a sentence without its value is left out", "[notifications]") {
