@@ -60,9 +60,6 @@ MAY_LOCK = (r"base/log\.|config/|storage/|cluster/network/|gateway/providers/|ap
             r"|cluster/node/copies/row_follower\."
             r"|search/(dictionary|hit_cache|index_service|term_table)\.")
 COLUMNS_MAX = 100
-# tests/simulation/CMakeLists.txt generates these for tests that use the old names of the kit.
-OLD_KIT_PATHS = {"base/entity.hpp", "base/entity_kind.hpp", "base/typed_entity.hpp",
-                 "cluster/request.hpp", "cluster/wire.hpp", "tests/simulation/world.hpp"}
 
 # -- reading ---------------------------------------------------------------------------------------
 
@@ -147,8 +144,7 @@ def every_folder_has_a_place_in_the_order(tree):
 
 def an_include_is_written_from_the_root(tree):
     for path, line, ours, name in includes(tree):
-        is_old = path.startswith("tests/simulation/") and name in OLD_KIT_PATHS
-        if ours and name not in tree and not is_old:
+        if ours and name not in tree:
             yield f"{path}:{line}: {name} is not a path from the root"
 
 

@@ -26,8 +26,7 @@ EXAMPLES = {
     tidy.an_include_is_written_from_the_root: (
         [{"base/id.cpp": '#include "id.hpp"\n', "base/id.hpp": ""},
          {"base/id.cpp": '#include "cluster/wire.hpp"\n'}],
-        [{"base/id.cpp": '#include "base/id.hpp"\n', "base/id.hpp": ""},
-         {"tests/simulation/old_kit/a_test.cpp": '#include "cluster/wire.hpp"\n'}]),
+        [{"base/id.cpp": '#include "base/id.hpp"\n', "base/id.hpp": ""}]),
     tidy.a_library_is_included_only_where_it_belongs: (
         [{"cluster/raft/raft_group.cpp": "#include <caf/send.hpp>\n"},
          {"cluster/node/node.cpp": "#include <rocksdb/db.h>\n"},

@@ -30,37 +30,13 @@ constexpr bool has_variants = false;
 void switch_on(bug) {}
 #endif
 
-/// The names that variants had before version 0.1.0. They are still accepted.
-constexpr std::pair<std::string_view, bug> old_variant_names[] = {
-    {"answered_at_proposal", bug::answered_before_commit},
-    {"event_folded_twice", bug::event_applied_twice},
-    {"former_append_counted", bug::stale_append_counted},
-    {"hold_released_twice", bug::reservation_released_twice},
-    {"index_row_forgotten", bug::index_row_not_deleted},
-    {"leads_unapplied", bug::leads_before_applying},
-    {"log_cut_uncovered", bug::log_compacted_too_early},
-    {"put_to_sleep_early", bug::evicted_early},
-    {"reads_ahead", bug::reads_uncommitted},
-    {"requests_forgotten", bug::idempotency_records_ignored},
-    {"retired_answers", bug::retired_member_returns},
-    {"speculation_kept", bug::uncommitted_state_kept},
-    {"transfer_keeps_members", bug::snapshot_without_members},
-    {"transfer_leaves_rows", bug::snapshot_leaves_rows},
-    {"transfer_over_newer", bug::snapshot_over_newer},
-    {"transfer_whole_early", bug::snapshot_complete_early},
-};
-
-bool is_named(const variant_row& row, std::string_view name) {
-  return row.name == name || std::ranges::count(old_variant_names, std::pair{name, row.which}) > 0;
-}
-
 std::vector<variant_row> variants_named(const std::string& names) {
   if (names == "all") return {variant_rows.begin(), variant_rows.end()};
   std::vector<variant_row> rows;
   std::istringstream in(names);
   for (std::string name; std::getline(in, name, ',');) {
     const auto found = std::find_if(variant_rows.begin(), variant_rows.end(),
-                                    [&](const variant_row& row) { return is_named(row, name); });
+                                    [&](const variant_row& row) { return row.name == name; });
     if (found == variant_rows.end()) return {};
     rows.push_back(*found);
   }
