@@ -1,10 +1,10 @@
-"""Records a release for tests/process/releases/test_compatibility.py.
+"""Records a release for the compatibility tests in tests/process/releases/.
 
     build/python/bin/python tests/releases/record.py PROGRAM NAME
 
 Writes tests/releases/NAME.tar.xz: a small market as PROGRAM stores it, a backup of it, what PROGRAM
-responds about it, the interface of PROGRAM, and the example of the fault-injection kit from the
-commit NAME. Needs `ldb`, from Debian's package rocksdb-tools.
+responds about it, and the interface of PROGRAM. NAME is the short hash of its commit.
+Needs `ldb`, from Debian's package rocksdb-tools.
 """
 
 import argparse
@@ -23,7 +23,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "process"))
 from harness import asyncapi, books, releases
 from harness.document import Document
 from harness.fake_stripe import FakeStripe
-from harness.node import NO_SERVICES, ROOT, Node
+from harness.node import NO_SERVICES, Node
 from harness.receiver import Receiver
 from harness.releases import OPERATOR, VISITOR
 from harness.shims import ShiftedClock
@@ -34,7 +34,6 @@ from stored_market import INVOICED_DAY, StoredMarket
 HOUR_S = 3600
 DAY_MS = 24 * HOUR_S * 1000
 ARCHIVE_BYTES_MAX = 1_000_000
-KIT_EXAMPLE = "tests/simulation/example"
 # No token or reservation expires during a test, and the gate opens only on request.
 OPTIONS = {"cluster.partitions": 4, "cluster.format_delay_ms": 0, "auth.access_ms": DAY_MS,
            "checkout.reservation_ms": DAY_MS, "providers.allow_private_addresses": True,
@@ -188,15 +187,6 @@ def record(node, stripe):
             "entities": entities}
 
 
-def copy_kit_example(commit, folder):
-    def git(*words):
-        return subprocess.run(["git", *words], cwd=ROOT, check=True, stdout=subprocess.PIPE).stdout
-
-    (folder / KIT_EXAMPLE).mkdir(parents=True)
-    for name in git("ls-tree", "--name-only", commit, f"{KIT_EXAMPLE}/").decode().split():
-        (folder / name).write_bytes(git("show", f"{commit}:{name}"))
-
-
 def without_local_details(entry):
     is_rocksdb_log = pathlib.PurePath(entry.name).name.startswith("LOG")  # names local paths
     entry.uid, entry.gid, entry.uname, entry.gname = 0, 0, "", ""
@@ -207,7 +197,7 @@ def write_archive(target, folder, recordings):
     for name, content in recordings.items():
         (folder / f"{name}.json").write_text(json.dumps(content, separators=(",", ":")))
     with tarfile.open(target, "w:xz", preset=8 | lzma.PRESET_EXTREME) as archive:
-        for name in [*(f"{name}.json" for name in recordings), "data", "backup", "kit"]:
+        for name in [*(f"{name}.json" for name in recordings), "data", "backup"]:
             archive.add(folder / name, name, filter=without_local_details)
 
 
@@ -223,7 +213,6 @@ def main():
                                                 "trouble.interval_ms": 500}
     with (ShiftedClock(INVOICED_DAY) as clock, FakeStripe() as stripe,
           Node(options | {"stripe.url": stripe.url}, clock=clock) as node):
-        copy_kit_example(arguments.name, node.directory / "kit")
         recordings = record(node, stripe)
         write_archive(target, node.directory, recordings)
     size = target.stat().st_size

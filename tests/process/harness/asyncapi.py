@@ -53,12 +53,7 @@ def read_document(address):
 
 
 def check_every_frame():
-    def make_checker(address):
-        document = read_document(address)
-        # The document of 0.4.0, from which upgrade tests start, has no WebSocket.
-        return MessageChecker(document) if "live" in document["channels"] else None
-
-    Live.make_checker = make_checker
+    Live.make_checker = lambda address: MessageChecker(read_document(address))
 
 
 # -- comparison with a release ---------------------------------------------------------------------

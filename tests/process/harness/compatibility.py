@@ -5,7 +5,16 @@ import collections
 import json
 import re
 
+import pytest
+
 from harness.document import METHODS
+
+
+def assert_none(changes):
+    if changes:
+        pytest.fail("\n".join([f"{len(changes)} incompatible changes:", *changes[:40]]),
+                    pytrace=False)
+
 
 # -- responses and stored entities -----------------------------------------------------------------
 
@@ -47,7 +56,6 @@ def lost_items(old, new, place):
 
 # -- OpenAPI ---------------------------------------------------------------------------------------
 
-ANY_FILE = "application/octet-stream"
 EMPTY_BODY = "#/components/schemas/empty_body_request"
 LOWER_BOUNDS = ("minimum", "minLength", "minItems")
 UPPER_BOUNDS = ("maximum", "maxLength", "maxItems")
@@ -171,25 +179,6 @@ def operations_of(document):
             for method, operation in row.items() if method in METHODS}
 
 
-def keyed_body_fields(document):
-    """Returns each operation that requires a key, with the places of all fields of its body."""
-    def places_in(schema, place, parents):
-        if not any(schema is one for one in parents):
-            for alternative in SchemaComparison.by_type(document, schema).values():
-                for name, inner in parts_of(alternative).items():
-                    yield place + name
-                    yield from places_in(inner, place + name, (*parents, schema))
-
-    def body_of(operation):
-        content = operation.get("requestBody", {}).get("content", {})
-        return content.get("application/json", {}).get("schema", {})
-
-    return {name: set(places_in(body_of(one), "", ()))
-            for name, one in operations_of(document).items()
-            if any(given.get("name") == "Idempotency-Key" and given.get("required")
-                   for given in one.get("parameters", []))}
-
-
 def api_changes(old_document, new_document):
     """Compares two OpenAPI documents."""
     schemas = SchemaComparison(old_document, new_document)
@@ -235,9 +224,7 @@ def operation_changes(schemas, old, new):
     yield from parameter_changes(schemas, old, new)
 
     old_body, new_body = old.get("requestBody", {}), new.get("requestBody", {})
-    # Up to 0.4.0, the document did not declare the files that some operations need.
-    is_newly_declared_file = not old_body and ANY_FILE in new_body.get("content", {})
-    if new_body.get("required") and not old_body.get("required") and not is_newly_declared_file:
+    if new_body.get("required") and not old_body.get("required"):
         yield "the request body is now required"
     yield from content_changes(schemas, old_body, new_body, "request", is_request=True)
 
@@ -258,7 +245,7 @@ def operation_changes(schemas, old, new):
 
 
 def error_response(document, operation, status):
-    """Up to 0.4.0, an operation had a response for each status. Now they share one."""
+    """Returns the operation's response with this status, or else the one that errors share."""
     response = operation["responses"].get(status, operation["responses"].get("default"))
     if response is None or "$ref" not in response:
         return response

@@ -88,8 +88,6 @@ class Operation:
     def codes(self, status):
         """Returns the problem codes with this status that the operation declares."""
         response = self.response(status)
-        if "x-codes" not in self.row:  # the program of 0.4.0 or earlier, in the test of an upgrade
-            return response["description"].split(", ")
         return [code for code in self.row["x-codes"] + response["x-codes"]
                 if response["x-statuses"][code] == status]
 

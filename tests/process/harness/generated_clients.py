@@ -66,12 +66,12 @@ def build_typescript(document, sources, name, folder):
     return lambda *words: ["node", folder / "build" / f"{name}.js", *words]
 
 
-def build_java(document, sources, name, _):
+def build_java(document, sources, *_):
     """Each action is a program of its own, so that the compiler's error names the broken one."""
     target = generate_once(document, f"java-{OPENAPI_GENERATOR}", generate_java) / "target"
     return lambda *words: [
         "java", "--class-path", f"{target}/classes:{target}/dependency/*",
-        sources / f"{(words[3] if name == 'current' else name).title()}.java", *words]
+        sources / f"{words[3].title()}.java", *words]
 
 
 def build_go(document, sources, name, folder):

@@ -47,9 +47,8 @@ def retired_names():
     return [one for one in names() if data_format_of(one) < data_format_of(previous_name())]
 
 
-def recent_names():
-    """Returns the archives in the previous format and, once it is released, the current one."""
-    return [one for one in names() if one not in retired_names()]
+def latest_name():
+    return max(names(), key=data_format_of)
 
 
 def extract(file, folder, parent):
@@ -94,6 +93,13 @@ def wait_for_open_gate(node):
     return wait_until(open_format, "the gate opens", 30, 0.1, node.log_tail)
 
 
+def open_gate(node):
+    wait_until(lambda: all(one["program_format"] for one in format_status(node)["nodes"]),
+               "the nodes have reported their formats", 30)
+    output_of("ctl", "--admin", node.admin, "format", "--open")
+    wait_for_open_gate(node)
+
+
 def output_of(*words, environment=None):
     status, output, errors = run_program(*words, seconds=120, environment=environment)
     assert status == 0, f"{words}: {output}{errors}"
@@ -105,13 +111,10 @@ def backup_variables(location):
 
 
 def confirm_restore(node):
-    """Waits until the restored node has founded its cluster. Then resumes payouts and refunds, if
-    the program is one that pauses them."""
+    """Waits until the restored node has founded its cluster. Then resumes payouts and refunds."""
     operator = Client(node.admin)
     wait_until(lambda: operator.get("/admin/nodes").expect(200), "the cluster is founded", 30)
-    commands = rows_of_section(output_of("ctl", "--help"), "Subcommands")
-    if "restore" in commands:
-        output_of("ctl", "--admin", node.admin, "restore", "--confirm")
+    output_of("ctl", "--admin", node.admin, "restore", "--confirm")
 
 
 # -- the interface ---------------------------------------------------------------------------------

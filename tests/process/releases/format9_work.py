@@ -41,11 +41,12 @@ def correct_held_listing(work: Json, node: Node, newcomer: Person) -> None:
     change_market(node, safeguards=safeguards)
 
 
-def continue_format_9(stored: Json, node: Node, seller: Person) -> None:
+def continue_format_9(stored: Json, node: Node, seller: Person, is_restored: bool) -> None:
     """Continues the work that a market has from data format 9 on."""
     work, market = stored["format_9"], seller.market
     rival, staff = (ReturningPerson(market, stored["people"][one]) for one in ("other", "staff"))
-    repeat_refresh(work, market)
+    if not is_restored:  # a restore ends all sessions
+        repeat_refresh(work, market)
     update_stock(work, seller)
     resume_stopped_order(work, seller, staff)
     # The buyer has lowered the maximum from 4,500.00 to 45.00.

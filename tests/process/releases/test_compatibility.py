@@ -1,4 +1,4 @@
-"""The program keeps the interface of each release in tests/releases/, and opens what it stored."""
+"""The program opens what each release in tests/releases/ has stored, and its backup."""
 
 import contextlib
 import datetime
@@ -8,14 +8,14 @@ import uuid
 import pytest
 from standardwebhooks import Webhook
 
-from harness import books, codes, compatibility, parcels, payouts, pictures, releases, sellers
+from harness import books, breaks, codes, compatibility, parcels, payouts, pictures, releases
 from harness.client import Client
-from harness.market import change_market
-from harness.node import ROOT, Node
+from harness.document import document_of
+from harness.node import Node
 from harness.receiver import Receiver
 from harness.releases import ReturningPerson
 from harness.s3 import Bucket
-from harness.story import CARD, PASSWORD, Market
+from harness.story import PASSWORD, Market, buy_at_any_total
 from harness.waiting import wait_until
 from releases.format8_work import continue_format_8
 from releases.format9_work import continue_format_9
@@ -23,7 +23,9 @@ from releases.format9_work import continue_format_9
 # Only the previous format has a shut gate. That of a retired format opens by itself
 # (test_retired_formats.py), and the current format has none.
 only_previous = pytest.mark.parametrize("release", [releases.previous_name()], indirect=True)
-each_recent = pytest.mark.parametrize("release", releases.recent_names(), indirect=True)
+from_format_8_on = pytest.mark.parametrize(
+    "release", [one for one in releases.names() if releases.data_format_of(one) >= 8],
+    indirect=True)
 
 
 @pytest.fixture(scope="module", params=releases.names())
@@ -48,28 +50,61 @@ def upgraded_node(release, stopped_node):
 
 # Version 0.1.0 showed the order of a review to everybody. Since 0.2.0, only its two people see it.
 HIDDEN_SINCE_0_2 = re.compile(
-    r"\S+ \S*/reviews\S*( as (?!buyer|seller)\w+)?: .*\.order_id "
-    r"(changed from \S+ to|can now be) null")
+    r"\S+ \S*/reviews\S*( as (?!buyer|seller)\w+)?: .*\.order_id changed from \S+ to null")
+# With the safeguards, these lists mix the listings of several sellers.
+MIXED_LISTS = {"GET /v1/listings": "data", "GET /v1/search": "hits"}
 
 
-def assert_no(changes, release=None):
-    is_first = release is not None and release.market["data_format"] == 5
-    found = [one for one in changes if not (is_first and HIDDEN_SINCE_0_2.fullmatch(one))]
-    if found:
-        pytest.fail("\n".join([f"{len(found)} incompatible changes:", *found[:40]]), pytrace=False)
+def gets_safeguards(release):
+    """The later archives have turned the safeguards off on purpose, and have no real money."""
+    return release.market["data_format"] < 8
 
 
-def lost_data(release, node):
-    """Reads the entities first, because some GET requests write to the audit log."""
-    clients = releases.clients_of(node, release.market["tokens"])
+def add_second_factor(node, staff):
+    """Follows the steps of docs/market/staff.md. Returns the administrator with a new session."""
+    staff.api.get("/v1/admin/users").expect_problem(403, "second_factor_required")
+    printed = releases.output_of("ctl", "--admin", node.admin, "reset-second-factor", staff.email)
+    session, staff.api = staff.log_in()
+    staff.use_session(session)
+    [token] = re.findall(r"#(\S+)", printed)
+    staff.api.post("/v1/auth/second-factor/link", {"token": token}).expect(200, 204)
+    codes.add_app(staff, node.clock.now())
+    staff.api.get("/v1/admin/users").expect(200)
+
+
+def lost_entities(release, node):
+    operator = Client(node.admin)
     for entity, old in release.entities.items():
-        new = releases.read_entity(clients[releases.OPERATOR], entity)
+        new = releases.read_entity(operator, entity)
         yield from compatibility.lost_values(old, new, f"{old['kind']} {entity}: ")
+
+
+def lost_responses(release, node, tokens):
+    """Yields each change with its name. A caller whose token is new has lost the old sessions."""
+    clients = releases.clients_of(node, tokens)
     releases.wait_for_search(node)
     for caller, responses in release.responses.items():
+        document = document_of(node.admin if caller == releases.OPERATOR else node.http)
+        has_new_token = tokens.get(caller) != release.market["tokens"].get(caller)
         for path, old in responses.items():
+            if has_new_token and path == "/v1/auth/sessions":
+                continue
+            operation = re.sub(r"{\w+}", "{}", str(document.operation("GET", path)))
             new = releases.read_response(clients[caller], path)
-            yield from compatibility.lost_values(old, new, f"GET {path} as {caller}: ")
+            if gets_safeguards(release) and operation in MIXED_LISTS:
+                old, new = (in_order_of_ids(one, MIXED_LISTS[operation]) for one in (old, new))
+            for change in compatibility.lost_values(old, new):
+                text = f"GET {path} as {caller}: {change}"
+                if release.market["data_format"] > 5 or not HIDDEN_SINCE_0_2.fullmatch(text):
+                    yield text, breaks.name_of_response_change(
+                        operation, caller == releases.VISITOR, change)
+
+
+def in_order_of_ids(response, member):
+    if "body" not in response:
+        return response
+    items = sorted(response["body"][member], key=lambda one: one["id"])
+    return response | {"body": response["body"] | {member: items}}
 
 
 def finish_open_orders(stored, seller, buyer):
@@ -112,9 +147,8 @@ def finish_deliveries(stored, seller, business, buyer):
     wait_for_status(parcel["order"], "delivered")
     business.api.post(f"/v1/orders/{withdrawn}/receive-return", {"restock": True}).expect(200)
     wait_for_status(withdrawn, "refunded")
-    bundle = buyer.api.post_with_key("/v1/checkouts", {
-        "offer_id": stored["bundle_offer"], "address": parcels.RECIPIENT,
-        "complete": {"payment_method": CARD}}).expect(200, 201)
+    bundle = buy_at_any_total(buyer.api.post_with_key, {
+        "offer_id": stored["bundle_offer"], "address": parcels.RECIPIENT}).expect(200, 201)
     assert len(business.ship(bundle)["lines"]) == 2
 
 
@@ -128,34 +162,34 @@ def invoice_earlier_month(month, staff, seller):
     assert earlier in invoices()
 
 
-def continue_format_7(stored, market, seller, buyer):
+def continue_format_7(stored, people):
     """Continues the work that a market has from data format 7 on."""
-    business, staff = (ReturningPerson(market, stored["people"][one]) for one in ("other", "staff"))
+    seller, buyer, business, staff = (people[one] for one in ("seller", "buyer", "other", "staff"))
     finish_deliveries(stored, seller, business, buyer)
     invoice_earlier_month(stored["uninvoiced_month"], staff, seller)
     business.api.post(f"/v1/restrictions/{stored['restriction']}/appeal",
                       {"text": "We have a licence."}).expect(200)
-    imported, visitor = stored["imported"], market.visitor()
+    imported, visitor = stored["imported"], seller.market.visitor()
     visitor.post("/v1/auth/login", {"email": imported["email"],
                                     "password": imported["password"]}).expect(200)
     assert visitor.exchange("GET", imported["old_address"], None, {}).status == 301
 
 
-def continue_market(stored, node, is_restored):
-    """Signs in, finishes the open orders, and checks a webhook against the stored secret."""
-    market = Market(node.http, node.admin)
-    seller, buyer = (ReturningPerson(market, stored["people"][one]) for one in ("seller", "buyer"))
+def continue_market(stored, node, people, is_restored):
+    """Finishes the open orders, and checks a webhook against the stored secret."""
+    seller, buyer = people["seller"], people["buyer"]
     Client(node.http).post("/v1/auth/login", {"email": buyer.email,
                                               "password": f"not {PASSWORD}"}).expect(401)
     Client(node.http).post("/v1/auth/refresh", {
-        "refresh_token": stored["people"]["other"]["session"]["refresh_token"]}).expect(200)
+        "refresh_token": stored["people"]["other"]["session"]["refresh_token"]}).expect(
+            401 if is_restored else 200)
     room = {"id": stored["room"]}
     last = buyer.messages(room)[-1]["seq"]
     assert buyer.send_message(room, "Still there?")["seq"] == last + 1
     if stored["data_format"] >= 8:
         continue_format_8(stored, node, seller, buyer, is_restored)
     if stored["data_format"] >= 9:
-        continue_format_9(stored, node, seller)
+        continue_format_9(stored, node, seller, is_restored)
 
     with Receiver() as receiver:
         endpoint = f"/v1/webhook-endpoints/{stored['webhook']['id']}"
@@ -163,7 +197,7 @@ def continue_market(stored, node, is_restored):
         seller.api.post(f"{endpoint}/enable").expect(200)
         finish_open_orders(stored, seller, buyer)
         if stored["data_format"] >= 7:
-            continue_format_7(stored, market, seller, buyer)
+            continue_format_7(stored, people)
         hook = receiver.wait_for(1)
         books.verify(node.admin)
         seller.api.post(f"{endpoint}/disable").expect(200)
@@ -175,9 +209,26 @@ def continue_market(stored, node, is_restored):
 
 
 def check_market(release, node, is_restored=False):
-    assert_no(lost_data(release, node), release)
+    """Reads the entities first, because sign-ins and some GET requests change them."""
+    market = Market(node.http, node.admin)
+    compatibility.assert_none(list(lost_entities(release, node)))
+    wait_until(lambda: market.visitor().get("/v1/market/storefront").expect(200)["safeguards"]["on"]
+               == gets_safeguards(release), "the market has its safeguards", 30)
+    tokens = dict(release.market["tokens"])
+
+    def sign_in(role):
+        return ReturningPerson(market, release.market["people"][role])
+
+    # A restore ends all sessions.
+    people = {role: sign_in(role) for role in release.market["people"] if is_restored}
+    if gets_safeguards(release) and "staff" in tokens:
+        people["staff"] = sign_in("staff")
+        add_second_factor(node, people["staff"])
+    tokens |= {role: one.api.token for role, one in people.items()}
+    compatibility.assert_none(breaks.unlisted(lost_responses(release, node, tokens)))
     books.verify(node.admin)
-    continue_market(release.market, node, is_restored)
+    people |= {role: sign_in(role) for role in release.market["people"] if role not in people}
+    continue_market(release.market, node, people, is_restored)
     releases.output_of("verify", "--admin", node.admin)
 
 
@@ -193,45 +244,20 @@ def assert_gate_is_shut(release, node):
     assert formats == {release.market["data_format"]}
 
 
-@only_previous
-def test_the_books_are_corrected_before_the_gate_opens(release, stopped_node):
-    release.extract("data", stopped_node.directory)
-    node = stopped_node.restart({"payments.comparison_grace_ms": 0})
-    change_market(node, membership={"on": False})
-    market = Market(node.http, node.admin)
-    seller, operator = market.seller(), market.operator()
-    codes.confirm(seller, "verify_email")
-    sellers.declare(seller)
-    payouts.onboard(seller, "refuses")
-    payouts.earn(seller, market.person())
-    payout = payouts.pay_out(seller, "failed")["id"]
-    operator.post(f"/admin/payouts/{payout}/mark-paid", {}).expect(200)
-
-    def sources_of_differences():
-        compared = operator.post("/admin/books/compare", {}).expect(200)
-        return [one["source_id"] for one in compared["differences"]]
-
-    payouts.wait_for(sources_of_differences, [payout])
-    operator.post("/admin/books/corrections", {"source_id": payout, "currency": "EUR"}).expect(200)
-    payouts.wait_for(sources_of_differences, [])
-    assert_gate_is_shut(release, node)
-
-
 def test_the_stored_market_works_after_the_gate_opens(release, upgraded_node):
     node = upgraded_node
-    wait_until(lambda: all(one["program_format"] for one in releases.format_status(node)["nodes"]),
-               "the node has reported its format")
-    releases.output_of("ctl", "--admin", node.admin, "format", "--open")
+    releases.open_gate(node)
     assert node.stop() == 0
     status = releases.format_status(node.restart())
     assert status["data_format"] == status["program_format"]
     check_market(release, node)
-    # Some metrics have samples, and so labels, only after the market has been used.
-    assert_no(compatibility.metric_changes(release.interface["metrics"],
-                                           releases.read_metrics(node)))
+    if release.archive.name.startswith(releases.latest_name()):
+        # Some metrics have samples, and so labels, only after the market has been used.
+        compatibility.assert_none(breaks.unlisted_in_interface(compatibility.metric_changes(
+            release.interface["metrics"], releases.read_metrics(node))))
 
 
-@each_recent
+@from_format_8_on
 def test_announced_fees_and_terms_start_on_their_day(release, stopped_node):
     release.extract("data", stopped_node.directory)
     stopped_node.clock.set(release.market["format_8"]["announced_day"])
@@ -254,7 +280,7 @@ def test_pictures_from_before_webp_are_served_as_jpeg(release, upgraded_node):
     assert format_of(pictures.upload(seller, pictures.encode(pictures.photograph(20)))) == "WEBP"
 
 
-def test_stored_pictures_move_to_a_bucket_once_the_gate_is_open(release, stopped_node):
+def test_stored_pictures_move_to_a_bucket(release, stopped_node):
     def read_files():
         return [pictures.download(seller.api, {"url": f"/v1/media/{stored}"}, width, accept)
                 for width in (160, 480, 960, 1600) for accept in ("*/*", "image/webp")]
@@ -270,14 +296,6 @@ def test_stored_pictures_move_to_a_bucket_once_the_gate_is_open(release, stopped
     node.stop()
     with contextlib.closing(Bucket(uuid.uuid4().hex)) as bucket:
         node.restart(bucket.options | {"pictures.store": "s3", "pictures.move_to_bucket": True})
-        if release.market["data_format"] == 8:
-            new = pictures.upload(seller, pictures.encode(pictures.photograph(20)))
-            assert len(objects_of(new["id"])) == 6 and not objects_of(stored)
-        if release.market["data_format"] < releases.format_status(node)["program_format"]:
-            wait_until(lambda: any(one["program_format"]
-                                   for one in releases.format_status(node)["nodes"]),
-                       "the node has reported its format")
-            releases.output_of("ctl", "--admin", node.admin, "format", "--open")
         wait_until(lambda: "pictures_moved" in node.log_text(), "the pictures have moved", 30)
         # From format 9 on, only the WebP files are stored, and a JPEG is made on request.
         stored_files = files if release.market["data_format"] < 9 else files[1::2]
@@ -294,45 +312,3 @@ def test_the_backup_is_restored(release, stopped_node, tmp_path):
     node = stopped_node.start()
     releases.confirm_restore(node)
     check_market(release, node, is_restored=True)
-
-
-@pytest.mark.parametrize("listener", ["public", "admin"])
-def test_the_routes_are_compatible(release, node, listener):
-    assert_no(compatibility.api_changes(release.interface["documents"][listener],
-                                        releases.read_documents(node)[listener]), release)
-
-
-@each_recent
-@pytest.mark.parametrize("listener", ["public", "admin"])
-def test_the_schemas_keep_their_names(release, node, listener):
-    assert_no(compatibility.schema_name_changes(release.interface["documents"][listener],
-                                                releases.read_documents(node)[listener]))
-
-
-@each_recent
-def test_new_fields_of_bodies_do_not_change_fingerprints(release, node):
-    old = compatibility.keyed_body_fields(release.interface["documents"]["public"])
-    new = compatibility.keyed_body_fields(releases.read_documents(node)["public"])
-    source = (ROOT / "gateway" / "routing" / "idempotency.cpp").read_text()
-    listed = re.sub(r"\{\w+\}", "{}", source)
-    assert ".listing_id" in old["POST /v1/checkouts"]
-    for operation, places in old.items():
-        for place in new[operation] - places:
-            parent, _, field = place.rpartition(".")
-            if (parent in places or not parent) and field.isidentifier():
-                assert any(f'{{"{route}", "{field}"}}' in listed
-                       for route in (operation.split()[1], ""))
-
-
-def test_the_public_events_are_compatible(release, node):
-    assert_no(compatibility.event_type_changes(release.interface["event_types"],
-                                               releases.read_event_types(node)))
-
-
-def test_the_options_are_compatible(release):
-    assert_no(compatibility.option_changes(release.interface["options"], releases.read_options()))
-
-
-def test_the_commands_and_flags_are_compatible(release):
-    assert_no(compatibility.command_changes(release.interface["commands"],
-                                            releases.read_commands()))

@@ -1,24 +1,15 @@
-"""The program keeps the events and the WebSocket messages that an AsyncAPI document has declared.
-An archive has that document from version 0.5.0 on, and before that only the schemas of events."""
+"""The comparison of two AsyncAPI documents finds each kind of incompatible change."""
 
 import copy
 
 import pytest
 
-from harness import asyncapi, releases
+from harness import asyncapi
 
 
 @pytest.fixture(scope="module")
 def current(node):
     return asyncapi.read_document(node.http)
-
-
-@pytest.mark.parametrize("name", releases.names())
-def test_the_document_of_a_release_is_kept(name, current):
-    interface = releases.Release(name).interface
-    messages = {kind: {"payload": schema} for kind, schema in interface["event_types"].items()}
-    only_events = {"channels": {"events": {"address": "/v1/events/stream", "messages": messages}}}
-    assert list(asyncapi.document_changes(interface.get("asyncapi", only_events), current)) == []
 
 
 MESSAGES = "channels/live/messages"

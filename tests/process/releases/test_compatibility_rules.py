@@ -1,4 +1,4 @@
-"""The comparisons of test_compatibility.py find each kind of incompatible change, and accept
+"""The comparisons of the compatibility tests find each kind of incompatible change, and accept
 additions. The tests edit a copy of the recordings of one release; they start no node."""
 
 import copy
@@ -7,7 +7,7 @@ import operator
 
 import pytest
 
-from harness import compatibility, releases
+from harness import breaks, compatibility, releases
 
 REMOVED = object()
 ORDER = ("components", "schemas", "order_view")
@@ -189,3 +189,39 @@ def test_an_open_response_must_stay_open_and_keep_its_values(path, value, expect
     schema = {"type": "object", "additionalProperties": True,
               "properties": {"status": {"type": "string", "x-extensible-enum": ["paid"]}}}
     assert changes_after(compare, schema, path, value) == expected
+
+
+@pytest.mark.parametrize("change, name", [
+    (f"{SHIPPING} is missing", f"route {SHIPPING}"),
+    (f"{SHIPPING}: response 200.lines[].sku is missing",
+     f"field {SHIPPING} response 200.lines[].sku"),
+    (f"{SHIPPING}: response 200.status lost the value paid",
+     f"field {SHIPPING} response 200.status = paid"),
+    (f"{SHIPPING}: request.weight is now required", f"field {SHIPPING} request body.weight"),
+    (f"{SHIPPING}: request.carrier no longer accepts null",
+     f"field {SHIPPING} request body.carrier as null"),
+    (f"{SHIPPING}: header parameter If-Match is missing",
+     f"field {SHIPPING} request header If-Match"),
+    ("option node.role accepted all, data, and now only all", "option node.role"),
+    ("resalehub ctl drain is missing", "command resalehub ctl drain"),
+    ("resalehub ctl format: --open is missing", "flag resalehub ctl format --open"),
+    ("metric resalehub_ready is missing", "metric resalehub_ready"),
+])
+def test_a_change_has_the_name_that_its_line_in_the_list_of_breaks_matches(change, name):
+    assert breaks.name_of(change) == name
+    assert breaks.is_listed(name, [name]) and breaks.is_listed(name, [name[:-3] + "*"])
+    assert not breaks.is_listed(name, [name[:-3]])
+
+
+@pytest.mark.parametrize("operation, change, name", [
+    ("GET /v1/listings", ".body.data[3].latitude changed from 1 to 2",
+     "value GET /v1/listings .data[].latitude"),
+    ("GET /v1/listings", ".body.data[3].sku is missing",
+     "field GET /v1/listings response 200.data[].sku"),
+    ("GET /v1/listings", '.body.data[3].title changed from "a" to "b"', None),
+    ("GET /v1/listings", ".body.data shrank from 4 to 3 items", None),
+    ("GET /v1/listings", ".status changed from 200 to 404", None),
+    ("GET /v1/orders/{}", ".body.totals.total.amount changed from 1 to 2", None),
+])
+def test_no_break_excuses_lost_texts_items_or_money(operation, change, name):
+    assert breaks.name_of_response_change(operation, False, change) == name

@@ -3,16 +3,18 @@
 import contextlib
 import json
 import os
+import re
 
 import pytest
 
-from harness import books, document, pictures, releases
+from harness import books, codes, document, pictures, releases
 from harness.chat_load import Background, ChatLoad
 from harness.client import Client, fresh_key
 from harness.cluster import Cluster
 from harness.cluster_client import ClusterClient
 from harness.load import LONG_TOKENS, Load
 from harness.node import Node, binary, free_port, previous_binary, run_program
+from harness.proof_of_work import header_of, solve
 from harness.story import CARD, PASSWORD, Market, RetryingMarket, bicycle
 from harness.waiting import wait_until
 from operations.test_backup import OPTIONS, Backups
@@ -20,8 +22,10 @@ from operations.test_backup import OPTIONS, Backups
 
 @pytest.fixture
 def previous(monkeypatch):
-    """The previous program. Responses of both versions must conform to its API document."""
+    """The previous program. Responses of both versions must conform to its API document,
+    which allows new fields and values."""
     monkeypatch.setattr(document, "known", {})
+    monkeypatch.setattr(document, "closed", lambda part: part)
     if not os.path.exists(previous_binary()):
         pytest.skip("the previous version is not built: run ./test upgrade")
     return previous_binary()
@@ -47,19 +51,27 @@ class Trader(Background):
         self.seller = ClusterClient(self.addresses, self.person.api.token)
         self.orders = []
 
+    def sign_up(self):
+        visitor = ClusterClient(self.addresses)
+        body = {"display_name": "Bea", "email": f"{fresh_key()}@example.org", "password": PASSWORD}
+        response = visitor.call("POST", "/v1/auth/signup", body, fresh_key())
+        if response.is_problem(403, "work_required"):
+            visitor.fields |= header_of(solve(visitor.call("GET", "/v1/challenge").expect(200)))
+            response = visitor.call("POST", "/v1/auth/signup", body, fresh_key())
+        return ClusterClient(self.addresses, response.expect(201)["access_token"])
+
     def step(self):
         def post(client, path, **body):
             return client.call("POST", f"/v1/{path}", body or None, fresh_key()).expect(200, 201)
 
-        session = post(ClusterClient(self.addresses), "auth/signup", display_name="Bea",
-                       email=f"{fresh_key()}@example.org", password=PASSWORD)
-        buyer = ClusterClient(self.addresses, session["access_token"])
-        listing = post(self.seller, "listings", **bicycle())["id"]
+        buyer, name = self.sign_up(), f"Blue bicycle {len(self.orders)}"
+        listing = post(self.seller, "listings", **bicycle(title=name, description=name))["id"]
         post(self.seller, f"listings/{listing}/publish")
         for path in ("/v1/search?q=bicycle", "/v1/listings", "/v1/notifications"):
             self.seller.call("GET", path).expect(200)
-        checkout = post(buyer, "checkouts", listing_id=listing, quantity=1)["id"]
-        [order] = post(buyer, f"checkouts/{checkout}/complete", payment_method=CARD)["order_ids"]
+        checkout = post(buyer, "checkouts", listing_id=listing, quantity=1)
+        [order] = post(buyer, f"checkouts/{checkout['id']}/complete", payment_method=CARD,
+                       expected_total=checkout["totals"]["total"])["order_ids"]
         post(self.seller, f"orders/{order}/ship", carrier="DHL")
         post(buyer, f"orders/{order}/confirm-receipt")
         for one in (buyer, self.seller):
@@ -117,10 +129,61 @@ def upload_across(issuer, receiver):
     pictures.complete(seller, started).expect(200)
 
 
+class Administrator:
+    """An administrator of the previous version, who has only a password."""
+
+    def __init__(self, market):
+        self.person = market.give_role(market.person("Olivia"), "administrator")
+        self.app = None
+
+    def sign_in(self):
+        session, self.person.api = self.person.log_in()
+        self.person.use_session(session)
+
+    def read_people(self):
+        return self.person.api.get("/v1/admin/users")
+
+    def add_app(self, text_with_link=None):
+        self.sign_in()
+        if text_with_link:
+            [token] = re.findall(r"/account/second-factor#(\S+)", text_with_link)
+            self.person.api.post("/v1/auth/second-factor/link", {"token": token}).expect(204)
+        self.app = codes.Authenticator(self.person)
+
+    def expect_only_the_app_to_admit(self):
+        self.sign_in()
+        refusal = self.read_people()
+        refusal.expect_problem(403, "second_factor_required")
+        self.app.prove(self.person.api, refusal.time)
+        self.read_people().expect(200)
+
+
+def open_the_gate_and_enrol(cluster, new, everybody):
+    """Follows the changelog's steps: an administrator adds a second factor before the gate opens,
+    or afterwards with the link from the mail or from `ctl`."""
+    market = cluster[0].market()
+    early, mailed, without_mail = everybody
+    early.add_app()
+    mailed.read_people().expect(200)
+    mailbox = codes.Mailbox(market, mailed.person.email)
+
+    assert f"format {new}: the gate is open" in ctl_format(cluster[1], "--open")[1]
+    wait_until(lambda: mailed.read_people().is_problem(403, "second_factor_required"),
+               "a password no longer admits staff", 30, 0.2)
+    mailed.add_app(mailbox.take("staff.second_factor_due")["text"])
+    without_mail.add_app(releases.output_of("ctl", "--admin", cluster[0].admin,
+                                            "reset-second-factor", without_mail.person.email))
+    for one in everybody:
+        one.expect_only_the_app_to_admit()
+    assert market.operator().get("/admin/market").expect(200)["safeguards"]["on"]
+
+
 def test_a_rolling_upgrade_and_its_rollback_lose_no_request(previous, figure):
     with Cluster(3, LONG_TOKENS, partitions=6, program=previous) as cluster:
         cluster.wait_until_fully_replicated()
         old, _ = formats_of(cluster[0])
+        administrators = [Administrator(cluster[0].market()) for _ in range(3)]
+        assert not Client(cluster[0].http).get("/v1/market/storefront").json["safeguards"]["on"]
         with under_load(cluster, figure) as install:
             install(binary(), cluster[:2])
             _, new = formats_of(cluster[0])
@@ -134,7 +197,7 @@ def test_a_rolling_upgrade_and_its_rollback_lose_no_request(previous, figure):
             assert formats_of(cluster[0]) == (old, old)
         with under_load(cluster, figure) as install:
             install(binary(), cluster[::-1])
-            assert f"format {new}: the gate is open" in ctl_format(cluster[1], "--open")[1]
+            open_the_gate_and_enrol(cluster, new, administrators)
 
 
 def test_the_open_gate_keeps_the_previous_version_out(previous, start_node):
