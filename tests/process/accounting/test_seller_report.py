@@ -107,9 +107,8 @@ def test_thresholds_late_refunds_and_a_duty_that_starts_in_mid_year(start_node):
     assert (own["seller_id"], own["q4_sales"]) == (few.id, "29")
 
     move_clock("2026-01-02T10:00Z", owner, refunded)
-    refunded.api.post_with_key("/v1/refunds", {"order_id": order, "amount": euros(60_000)}).expect(
-        200, 201, 202
-    )
+    refund = {"order_id": order, "amount": euros(60_000)}
+    market.operator().post_with_key("/admin/refunds", refund).expect(201)
     del expected[refunded.id]
     wait_for(lambda: figures(2025), expected)
     assert figures(2026) == {}
@@ -214,7 +213,7 @@ def test_the_fees_include_the_sellers_labels(start_node):
     assert (own["consideration"], own["fees"], own["q4_fees"]) == ("44.00", "5.90", "5.90")
 
 
-def test_with_the_safeguards_a_reported_seller_gives_the_data_before_leaving(start_node):
+def test_a_reported_seller_gives_the_data_before_leaving(start_node):
     node, market, move_clock = start_market(start_node)
     turn_on(node)
     seller = market.seller()
@@ -223,7 +222,6 @@ def test_with_the_safeguards_a_reported_seller_gives_the_data_before_leaving(sta
     wait_for(lambda: balance(seller), (0, 0, 299_900))
     onboard(seller)
     pay_out(seller)
-    change_market(node, safeguards={"on": True})
     books.verify(node.admin)
     refused = seller.api.delete("/v1/me")
     refused.expect_problem(409, "invalid_transition")

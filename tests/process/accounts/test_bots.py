@@ -17,8 +17,8 @@ TICKET = {"email": "vera@example.org", "subject": "Locked out", "text": "My phon
 
 
 def guard(node, forms_per_hour=1000, on=True):
-    change_market(node, duties={"notices": {"on": True}}, safeguards={
-        "on": on, "staff_second_factor": False, "forms_per_hour": forms_per_hour})
+    change_market(node, duties={"notices": {"on": True}},
+                  safeguards={"on": on, "forms_per_hour": forms_per_hour})
 
 
 def sign_up(market, headers=None, key=None, **fields):
@@ -72,7 +72,7 @@ def test_a_wrong_eased_or_expired_solution_is_refused(node, market, clock):
 
 
 def test_a_solution_is_valid_once_in_the_cluster_but_its_request_can_be_retried():
-    with Cluster(3, {"safeguards.enabled": True}, partitions=2) as cluster:
+    with Cluster(3, partitions=2) as cluster:
         cluster.wait_until_fully_replicated()
         markets = [RetryingMarket(one.http) for one in cluster.members]
         work = prove_work(markets[-1].visitor())
@@ -114,9 +114,6 @@ def test_no_account_takes_an_address_at_a_throwaway_domain(node, market, owner):
         body = {"purpose": purpose, "email": "ada@trash1.example"}
         market.person().api.post("/v1/auth/otp", body).expect_problem(422, "email_domain_refused")
     books.verify(node.admin)
-    guard(node, on=False)
-    sign_up(market, email="ada@trash1.example").expect(201)
-    guard(node)
     owner.delete(DOMAINS).expect(204)
     assert owner.get(DOMAINS).expect(200) == {"count": 0}
     sign_up(market, email="ada@trash2.example").expect(201)
@@ -139,8 +136,6 @@ def test_the_mailed_link_verifies_only_its_account_and_expires(node, market, clo
         link = link_in(mail_of_type(market, person.email, "contact.verify"))
         return api.post("/v1/auth/verify-email", {"secret": link.split("#")[1]})
 
-    guard(node, on=False)
-    unguarded = market.person()
     guard(node)
     for _ in range(2):
         sign_up(market, key="twice", email="twice@example.org").expect(201)
@@ -150,15 +145,14 @@ def test_the_mailed_link_verifies_only_its_account_and_expires(node, market, clo
     for _ in range(2):
         open_link(ada, ada.api).expect(204)
     assert ada.me()["verification"]["email_verified"]
-    assert not mails_to(market, unguarded.email)
     assert len(mails_to(market, "twice@example.org")) == 1
     secret = link_in(mail_of_type(market, late.email, "contact.verify")).split("#")[1]
     clock.advance(31 * 86_400)
     late.log_in()[1].post("/v1/auth/verify-email", {"secret": secret}).expect(403)
 
 
-def test_the_mail_about_a_question_names_its_origin_without_the_safeguards(node, market):
-    guard(node, on=False)
+def test_the_mail_about_a_question_names_its_origin(node, market):
+    guard(node)
     seller = market.seller()
     market.person().api.post_with_key(f"/v1/listings/{seller.sell()['id']}/questions",
                                       {"text": "Does it have a bell?"}).expect(201)

@@ -11,6 +11,7 @@ from harness.codes import Mailbox
 from harness.erasure import PROMPT_DELETION, Canaries, export, wait_until_erased
 from harness.market import change_market
 from harness.node import run_program
+from harness.safeguards import lift
 from harness.shims import ShiftedClock
 from harness.story import PASSWORD, Market, Person, euros
 from harness.waiting import wait_until
@@ -69,6 +70,7 @@ def use_closed_market(person):
     api.post("/v1/membership/request", {"note": person.canary("request")}).expect(200)
     roles = f"/admin/users/{person.id}/roles"
     market.operator().put(roles, {"roles": ["moderator"]}).expect(200)
+    lift(market, "staff_second_factor")
     terms = {"label": person.canary("invitation"), "uses_max": 1, "days": 1}
     api.post_with_key("/v1/admin/member-invitations", terms).expect(201)
     market.operator().put(roles, {"roles": []}).expect(200)

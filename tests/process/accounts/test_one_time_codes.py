@@ -13,6 +13,7 @@ from harness.cluster import Cluster
 from harness.cluster_client import ClusterClient
 from harness.codes import Mailbox, confirm, fresh_phone, receive_code, wrong
 from harness.erasure import wait_until_erased
+from harness.safeguards import lift
 from harness.shims import ShiftedClock
 from harness.story import PASSWORD, Market, Person
 from harness.waiting import wait_until
@@ -76,13 +77,13 @@ def test_a_guessable_password_is_refused_at_sign_up_change_and_reset(market, buy
     newcomer = {"email": f"new-{buyer.email}", "display_name": "Ada"}
     for weak in ("password", "P@ssw0rd", "12345678", "qwertyuiop", "iloveyou1", "Summer2024!",
                  "passwort123", "01011990", "a" * 200):
-        sign_up = visitor.post_with_key("/v1/auth/signup", newcomer | {"password": weak})
+        sign_up = market.post_form("/v1/auth/signup", newcomer | {"password": weak})
         change = buyer.api.post("/v1/me/password",
                                 {"current_password": PASSWORD, "new_password": weak})
         reset = visitor.post(RESET, entry | {"new_password": weak})
         assert [refused_fields(one) for one in (sign_up, change, reset)] == [
             ["/password"], ["/new_password"], ["/new_password"]], weak
-    visitor.post_with_key("/v1/auth/signup", newcomer | {"password": "kq8zjw3v"}).expect(201)
+    market.post_form("/v1/auth/signup", newcomer | {"password": "kq8zjw3v"}).expect(201)
     buyer.log_in()
     visitor.post(RESET, entry | {"new_password": "a bicycle for two"}).expect(204)
 
@@ -117,8 +118,12 @@ def test_a_stolen_password_changes_neither_bank_details_nor_addresses(seller):
     payouts.onboard(seller)
 
 
-def test_a_stolen_password_of_an_administrator_gives_no_access_to_others(market, buyer):
-    staff = market.staff("administrator")
+def test_a_stolen_password_of_an_administrator_gives_no_access_to_others(start_node):
+    """Also in a market whose staff need no second factor."""
+    node = start_node()
+    lift(node, "staff_second_factor")
+    market = Market(node.http, node.admin)
+    staff, buyer = market.give_role(market.person(), "administrator"), market.person()
     confirm(staff, "verify_email")
     staff.use_session(staff.log_in()[0])
     for response in (staff.api.put(f"/v1/admin/users/{buyer.id}/roles", {"roles": ["support"]}),

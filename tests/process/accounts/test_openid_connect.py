@@ -13,9 +13,9 @@ from cryptography.hazmat.primitives.hashes import SHA256
 from harness.client import Client
 from harness.codes import Mailbox, confirm, receive_code
 from harness.identity_provider import node_with_provider
-from harness.market import change_market
 from harness.proof_of_work import prove_work
 from harness.receiver import Receiver, respond_with
+from harness.safeguards import lift, set_safeguards
 from harness.story import PASSWORD
 
 LOGIN = "/v1/auth/login/oidc"
@@ -56,8 +56,8 @@ def test_the_first_sign_in_creates_a_verified_account(market):
 
 
 def test_neither_a_reserved_name_nor_the_proof_of_work_ends_a_sign_up(node, market, request):
-    request.addfinalizer(lambda: change_market(node, safeguards={"on": False}))
-    change_market(node, safeguards={"on": True, "forms_per_hour": 0})
+    request.addfinalizer(lambda: lift(node, "forms_per_hour"))
+    set_safeguards(node, forms_per_hour=0)
     api, email = market.visitor(), "support@example.org"
     step = api.post(LOGIN, visit(market, email)).expect_problem(403, "not_verified")["meta"]
     mailbox = Mailbox(market, email)

@@ -8,6 +8,7 @@ from harness.client import fresh_key
 from harness.codes import receive_code, wrong
 from harness.node import Node, free_port, run_program
 from harness.provider_imitations import KEYS, Apple, Microsoft, Okta, Zitadel, follow
+from harness.safeguards import lift
 from harness.story import Market
 from harness.waiting import wait_until
 
@@ -19,6 +20,7 @@ class Shop:
         self.provider, self.node = provider, node
         self.market = Market(node.http, node.admin)
         self.api = self.market.visitor()
+        lift(node, "forms_per_hour")
 
     def sign_in(self, **claims):
         self.provider.more_claims = claims

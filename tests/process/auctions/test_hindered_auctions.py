@@ -1,4 +1,4 @@
-"""Auctions that meet blocks, moderation, mistakes and limits, in a market with the safeguards."""
+"""Auctions that meet blocks, moderation, mistakes and limits."""
 
 import pytest
 from harness.auctions import (
@@ -16,22 +16,22 @@ from harness.auctions import (
 from harness.market import change_market
 from harness.parcels import RECIPIENT
 from harness.payouts import wait_for
+from harness.safeguards import set_safeguards
 from harness.shims import ShiftedClock
-from harness.story import CARD, euros
+from harness.story import buy_at_any_total, euros
 from harness.waiting import wait_until
 
 HAS_SHIFTED_CLOCK = True
 OPTIONS = ShiftedClock.TRUSTED | {"auth.access_ms": 1000 * DAY_S}
 SHORT_S = 900
 RULES = {"shortest_s": SHORT_S, "extension_s": 60, "reminder_s": 500, "payment_s": 2 * SHORT_S}
-GUARDS = {"on": True, "staff_second_factor": False, "spam_holds": False, "forms_per_hour": 10_000,
-          "unpaid_pieces": 2}
 PARCEL = {"size": "small", "from": "DE"}
 
 
 @pytest.fixture(autouse=True)
 def auctions_on(node):
-    change_market(node, auctions=RULES, safeguards=GUARDS, membership={"on": False})
+    change_market(node, auctions=RULES, membership={"on": False})
+    set_safeguards(node, unpaid_pieces=2)
 
 
 @pytest.fixture
@@ -249,9 +249,9 @@ def test_two_wins_share_a_parcel_and_take_a_coupon(clock, seller, buyer):
     clock.advance(SHORT_S)
     first, second = [wait_for_offer(buyer, item) for item in items]
     body = {"offer_id": first, "other_offer_ids": [second], "coupon_codes": ["WINS"],
-            "address": RECIPIENT, "complete": {"payment_method": CARD}}
-    buyer.api.post_with_key("/v1/checkouts", body | {"other_offer_ids": [first]}).expect(409, 422)
-    paid = buyer.api.post_with_key("/v1/checkouts", body).expect(201)
+            "address": RECIPIENT}
+    buy_at_any_total(buyer.api.post_with_key, body | {"other_offer_ids": [first]}).expect(409, 422)
+    paid = buy_at_any_total(buyer.api.post_with_key, body).expect(201)
     assert (len(paid["order_ids"]), paid["totals"]["discount"]) == (1, euros(200))
     assert paid["totals"]["shipping"]["amount"] < 2 * 490
     for item in items:

@@ -95,8 +95,7 @@ def test_expired_ads_are_renewed_and_sold_ones_stay_sold(start_node, clock):
 
 def test_the_safeguards_count_repeated_listings_across_changes(start_node):
     node = start_node()
-    change_market(node, safeguards={"on": True})
     seller = Market(node.http).seller()
     for _ in range(4):
-        change(seller, "publish", ids=[seller.draft()["id"]])
+        change(seller, "publish", ids=[seller.draft(description="Rides well.")["id"]])
     assert count(seller, "status=pending_review") == 2

@@ -34,12 +34,10 @@ def test_an_ad_is_reserved_and_sold_by_its_seller_alone(node, seller, buyer):
     assert mark(seller, ad, "available").expect(200)["status"] == "published"
 
 
-def test_the_safeguards_refuse_a_campaign_that_no_sale_can_pay(node, seller):
+def test_a_campaign_that_no_sale_can_pay_is_refused(node, seller):
     sell_bikes_by(node, "contact")
     body = {"listing_ids": [seller.sell()["id"]], "bid": euros(20), "budget": euros(1000)}
-    for is_on, status in (True, 409), (False, 201):
-        change_market(node, safeguards={"on": is_on})
-        seller.api.post_with_key("/v1/campaigns", body).expect(status)
+    seller.api.post_with_key("/v1/campaigns", body).expect(409)
 
 
 def test_a_reserved_checkout_is_paid_after_its_category_has_changed_to_ads(node, seller, buyer):

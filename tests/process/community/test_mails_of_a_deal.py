@@ -2,8 +2,6 @@
 
 from typing import Any
 
-from harness.market import change_market
-from harness.node import Node
 from harness.parcels import Parcel
 from harness.story import Market, Person
 from harness.waiting import wait_until
@@ -81,12 +79,10 @@ def test_the_mails_of_a_request_to_cancel(market: Market) -> None:
     assert "The seller cancelled it. Reason: The item is damaged." in of_buyer["order.cancelled"]
 
 
-def test_the_reason_survives_the_wait_for_credit(node: Node, market: Market) -> None:
+def test_the_reason_survives_the_wait_for_credit(market: Market) -> None:
     sam, bea = market.seller(), market.person()
     listing = sam.sell()
-    change_market(node, safeguards={"on": True, "staff_second_factor": False})
     [order] = bea.buy(listing)["order_ids"]
-    change_market(node, safeguards={"on": False})
     bea.api.post(f"/v1/orders/{order}/cancel", {"reason": "changed_mind"}).expect(200)
     mails = mails_until(sam, "order.refund_requested")
     assert set(mails) == {"order.placed", "order.cancelled"}

@@ -7,6 +7,7 @@ from harness.market import change_market
 from harness.notified import StatedValues
 from harness.parcels import RECIPIENT, SENDER, keep_label_usable
 from harness.payouts import balance, choose_bank, onboard, pay_out, payouts, wait_for
+from harness.safeguards import set_safeguards
 from harness.sellers import BUSINESS, KINDS_ON, declare
 from harness.shims import ShiftedClock
 from harness.story import CARD, CARD_WITH_SECOND_STEP, DECLINED_CARD, Market, euros
@@ -212,31 +213,29 @@ def label_of_a_refunded_order(s):
 
 
 def refund_that_waits_for_credit(s):
-    change_market(s.node, safeguards={"on": True, "staff_second_factor": False})
     s.buy(delivery=LABEL)
     s.ship_with_label()
-    change_market(s.node, safeguards={"on": True, "staff_second_factor": False, "credit": 0})
+    set_safeguards(s.node, credit=0)
     s.refund()
     waiting = wait_until(lambda: s.order()["labels"]["waiting_refund"], "the postage waits")
     wait_for(lambda: s.payment()["refunded"], euros(5490 - waiting["amount"]))
     for person in s.people:
         s.expect(person, "order.refund_delayed", amount=waiting)
-    change_market(s.node, safeguards={"on": False})
+    set_safeguards(s.node, credit=5000)
     s.people = []  # label_of_a_refunded_order compares the other values
 
 
 def parcel_that_comes_back_without_credit(s):
-    change_market(s.node, safeguards={"on": True, "staff_second_factor": False})
     s.buy(delivery=LABEL)
     scans = s.ship_with_label()
-    change_market(s.node, safeguards={"on": True, "staff_second_factor": False, "credit": 0})
+    set_safeguards(s.node, credit=0)
     s.operator.post(scans, {"kind": "returned_to_sender"}).expect(200)
     wait_for(lambda: s.order()["status"], "cancelled")
     s.expect_refund()
     paid = s.payment()["captured"]
     for person in s.people:
         s.expect(person, "order.cancelled", amount=paid, withheld=s.posted("postage"))
-    change_market(s.node, safeguards={"on": False})
+    set_safeguards(s.node, credit=5000)
 
 
 def cancelled_label_that_is_used(s):
@@ -448,7 +447,7 @@ def offers(s):
         expect(other, "countered", agreed)
     s.sam.api.post(f"{agreed}/counter", {"amount": euros(3700)}).expect(200)
     expect(s.bea, "countered", agreed)
-    s.bea.api.post(f"{agreed}/accept").expect(200)
+    s.bea.try_to_accept(agreed).expect(200)
     expect(s.sam, "accepted", agreed)
     s.sam.api.post(f"{(rejected := make())}/reject").expect(200)
     expect(s.bea, "rejected", rejected)
@@ -521,9 +520,7 @@ def holds_and_a_tiny_payout(s):
 
 
 def debit_that_can_be_recalled(s):
-    change_market(s.node, safeguards={"on": True, "staff_second_factor": False})
     s.buy(card=DEBIT, holds={"recall_ms": "56 days"})
-    change_market(s.node, safeguards={"on": False})
     end = s.order()["recallable_until"]
     assert later(end, 0) == later(s.order()["placed_at"], 56 * DAY)
     s.pass_time(DAY)

@@ -152,7 +152,7 @@ def test_extras_are_off_at_first_and_then_limit_declines(start_node: Callable[..
     for path in "/v1/extras", "/v1/extras/offers":
         sam.api.get(path).expect_problem(404, "not_found")
     order(sam, body_of()).expect_problem(404, "not_found")
-    change_market(node, extras=EXTRAS, safeguards={"on": True})
+    change_market(node, extras=EXTRAS)
     buy(sam, body_of(card=DECLINED_CARD), "failed")
     buy(sam, body_of(card=CARD_WITH_SECOND_STEP), "action_required")
     # The open payment may still be declined, so it counts.

@@ -18,13 +18,11 @@ PRICE = euros(700)
 LIST = {"free_listings": 0, "listing_fee": PRICE, "featured": PRICE, "pass": PRICE}
 EXTRAS = {"on": True, "prices": [LIST | {"category": "bikes"}, LIST | {"category": "books"},
                                  {"featured": PRICE}]}
-GUARDS = {"on": True, "staff_second_factor": False, "spam_holds": False, "forms_per_hour": 10_000}
 
 
 @pytest.fixture(autouse=True)
 def settings(node):
-    return change_market(node, extras=EXTRAS, safeguards=GUARDS, duties=KINDS_ON,
-                         auctions={"shortest_s": 60})
+    return change_market(node, extras=EXTRAS, duties=KINDS_ON, auctions={"shortest_s": 60})
 
 
 def order(seller, kind, card=CARD, **subject):

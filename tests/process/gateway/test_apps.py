@@ -5,7 +5,6 @@ import pytest
 from community.test_message_drivers import Browser
 from harness.client import Client
 from harness.live import HandshakeRefused
-from harness.market import change_market
 from harness.node import run_program
 from harness.receiver import Receiver
 from harness.story import PASSWORD, Market
@@ -51,7 +50,6 @@ def test_a_malformed_origin_of_an_app_is_refused_at_the_start(origin, tmp_path):
 
 def test_a_held_message_is_empty_until_a_moderator_releases_it(start_node):
     node = start_node()
-    change_market(node, safeguards={"on": True, "staff_second_factor": False})
     market = Market(node.http, node.admin)
     seller, buyer, moderator = market.seller(), market.person(), market.staff("moderator")
     room = buyer.open_room(seller.sell())

@@ -82,7 +82,6 @@ def test_moderators_learn_of_a_request_for_membership(node, market):
 def test_administrators_learn_of_a_change(node, market, change):
     author, colleague = market.staff("administrator"), market.staff("administrator")
     market.operator().post("/admin/coupons", {"code": "OLD", "percent_off": 5}).expect(201)
-    change_market(node, safeguards={"on": True, "staff_second_factor": False})
     current = author.api.get("/v1/market")
     page = {"page": "imprint", "text": {"en": "Us"}, "requires_consent": False}
     notice, path, more = {

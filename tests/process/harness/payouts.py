@@ -4,7 +4,6 @@ from harness.story import euros
 from harness.waiting import wait_until
 
 ACCOUNT = "/v1/me/seller/payout-account"
-NO_FIRST_SALES_HOLD = {"payouts.first_sales_hold_ms": 0}  # options that pay a new seller at once
 
 
 def wait_for(read, expected, seconds=10.0):

@@ -5,9 +5,11 @@ import itertools
 import uuid
 import weakref
 
+from harness import books
 from harness.client import Client, RetryingClient, fresh_key
 from harness.codes import PASSWORD, Authenticator
 from harness.live import Live
+from harness.market_files import import_account
 from harness.proof_of_work import post_with_work
 from harness.safeguards import try_to_lift_form_limit
 from harness.waiting import wait_until
@@ -35,6 +37,18 @@ def other_bicycle(**other):
     return bicycle(description=f"Rides well. Model {next(model_numbers)}.") | other
 
 
+def buy_at_any_total(post, body, method=CARD):
+    """Buys in one request, for tests in which the total does not matter: a first request learns it
+    from a refusal. `post` must send a new idempotency key. Returns the response."""
+    def attempt(total):
+        complete = body.get("complete", {}) | {"payment_method": method, "expected_total": total}
+        return post("/v1/checkouts", body | {"complete": complete})
+
+    response = attempt(euros(0))
+    is_other_total = response.status == 409 and response.json["code"] == "price_changed"
+    return attempt(response.json["meta"]["new"]) if is_other_total else response
+
+
 class Market:
     """The shop, at the addresses of one node."""
 
@@ -42,7 +56,8 @@ class Market:
 
     def __init__(self, http, admin=None):
         self.http = http
-        self.admin = admin
+        self.admin = admin or next(
+            (one.admin for one in books.nodes.get(http, []) if one.http == http), None)
         self.people = weakref.WeakValueDictionary()  # those who have signed in here, by id
 
     def visitor(self):
@@ -110,13 +125,19 @@ class RetryingMarket(Market):
 class Person:
     draft_count = 0
 
-    def __init__(self, market, name="Ada", email=None):
+    def __init__(self, market, name="Ada", email=None, **code_entry):
         self.market = market
         self.name = name
         self.email = email or f"{uuid.uuid4().hex}@example.org"
         self.api = market.client_class(market.http)
-        body = {"email": self.email, "password": PASSWORD, "display_name": name}
-        self.use_session(market.post_form("/v1/auth/signup", body, self.api).expect(201))
+        body = {"email": self.email, "password": PASSWORD, "display_name": name} | code_entry
+        response = market.post_form("/v1/auth/signup", body, self.api)
+        if response.is_problem(403, "not_verified"):
+            # The test's mail server may be down, or may count its mails.
+            import_account(market, self.email, name)
+            self.use_session(self.log_in()[0])
+        else:
+            self.use_session(response.expect(201))
 
     def use_session(self, session):
         """Uses the tokens of this session from now on."""
@@ -133,6 +154,10 @@ class Person:
         if hasattr(self, "api"):
             api.authenticator = self.api.authenticator
         return session, api
+
+    def sign_in_again(self):
+        """Replaces a session that has expired, or that a restore has ended."""
+        self.use_session(self.log_in()[0])
 
     def create_key(self, *scopes):
         body = {"name": "Stock sync", "scopes": scopes}
@@ -208,6 +233,13 @@ class Person:
 
     def buy(self, listing, quantity=1):
         return self.pay(self.check_out(listing, quantity))
+
+    def try_to_accept(self, offer_path):
+        """Accepts the offer as it is now, and returns the response."""
+        return self.api.post(f"{offer_path}/accept", if_match=self.api.get(offer_path).etag)
+
+    def accept(self, offer):
+        return self.try_to_accept(f"/v1/offers/{offer['id']}").expect(200)
 
     def cancel_checkout(self, checkout):
         return self.api.delete(f"/v1/checkouts/{checkout['id']}").expect(200)

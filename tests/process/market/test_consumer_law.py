@@ -147,7 +147,6 @@ def test_a_statement_of_reasons_names_its_clause(
     decide = f"/v1/admin/cases/{case['id']}/decide"
     suspend = f"/v1/admin/users/{seller.id}/suspend"
     removal = {"decision": "remove", "policy_ref": "fraud"}
-    change_market(node, safeguards={"on": True, "staff_second_factor": False})
     moderator.post_with_key(decide, removal).expect(422)
     moderator.post(suspend, {"reason": "fraud"}).expect(422)
 
@@ -157,4 +156,3 @@ def test_a_statement_of_reasons_names_its_clause(
     assert "Reference: No. 7" in mail.take("restriction.issued")["text"]
     moderator.post(suspend, {"reason": "fraud", "reference": "No. 9"}).expect(200)
     assert "Reference: No. 9" in mail.take("restriction.issued")["text"]
-    change_market(node, safeguards={"on": False})

@@ -219,8 +219,7 @@ def test_invoices_are_set_up_with_a_proper_number_or_declined(node, market):
         change_market(node, duties=three | {"invoices": choice})
         assert step(admin, "duties")["missing"] == missing
 
-    settings = change_market(node, safeguards={"on": True, "staff_second_factor": False})
+    settings = operator.get("/admin/market").expect(200)
     settings["duties"]["invoices"]["vat_number"] = "DE1234"
     [error] = operator.put("/admin/market", settings).expect(422)["errors"]
     assert error["pointer"] == "/duties/invoices/vat_number"
-    change_market(node, safeguards={"on": False})

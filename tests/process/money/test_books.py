@@ -146,10 +146,11 @@ def test_a_debit_keeps_the_item_beyond_the_reservation(start_node):
 
 def test_declines_are_limited_for_each_buyer_and_a_refusal_is_none(market, seller, buyer):
     listing = seller.sell(quantity=9)
-    refusal = buyer.try_to_pay(buyer.check_out(listing), "pm_sandbox_refused")
+    first = buyer.check_out(listing)
+    refusal = buyer.try_to_pay(first, "pm_sandbox_refused")
     assert refusal.expect(402)["code"] == "payment_refused"
     for _ in range(3):
-        buyer.try_to_pay(buyer.check_out(listing), DECLINED_CARD).expect(402)
+        buyer.try_to_pay(first, DECLINED_CARD).expect(402)
     checkout = buyer.check_out(listing)
     body = {"checkout_id": checkout["id"], "payment_method": "pm_card_visa"}
     for response in buyer.try_to_pay(checkout), buyer.api.post_with_key("/v1/payments", body):

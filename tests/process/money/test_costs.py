@@ -1,7 +1,6 @@
 """The credit limits the person who causes a cost, and never a victim. It is 50.00."""
 
 import pytest
-from harness.market import change_market
 from harness.parcels import SENDER
 from harness.payouts import wait_for
 from harness.shims import ShiftedClock
@@ -12,13 +11,7 @@ from money.deals import Deal, sell_parcel
 DAY_S = 86_400
 HAS_SHIFTED_CLOCK = True
 OPTIONS = ShiftedClock.TRUSTED | {"auth.access_ms": 1000 * DAY_S, "cluster.partitions": 2}
-GUARDS = {"on": True, "staff_second_factor": False, "spam_holds": False, "forms_per_hour": 10_000}
 DEBIT = "pm_sandbox_debit"
-
-
-@pytest.fixture(autouse=True)
-def safeguards(node):
-    change_market(node, safeguards=GUARDS)
 
 
 def credit_of(person):

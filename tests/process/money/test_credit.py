@@ -11,19 +11,20 @@ from harness.market import change_market
 from harness.node import Node
 from harness.parcels import SENDER, keep_label_usable
 from harness.payouts import balance, earn, wait_for
+from harness.safeguards import set_safeguards
 from harness.sellers import BUSINESS, KINDS_ON, declare
 from harness.story import euros
 from money.deals import Deal, sell_parcel
 
 # The tests sign up many people, who list the same parcel many times.
-GUARDS = {"on": True, "staff_second_factor": False, "spam_holds": False, "forms_per_hour": 10_000}
+CREDIT = 5000
 
 
 @pytest.fixture(scope="module")
 def node(clock):
     options = clock.TRUSTED | {"cluster.partitions": 4}
     with Node(options, clock=clock) as running:
-        change_market(running, duties=KINDS_ON, safeguards=GUARDS)
+        change_market(running, duties=KINDS_ON)
         yield running
 
 
@@ -111,8 +112,8 @@ def test_postage_above_the_whole_credit_is_refunded_label_by_label(
     deal.scan("return", "accepted", "delivered")
     deal.wait_for("return_shipped")
     owe_two_labels(seller, buyer)
-    request.addfinalizer(lambda: change_market(node, safeguards=GUARDS))
-    change_market(node, safeguards=GUARDS | {"credit": 2000})
+    request.addfinalizer(lambda: set_safeguards(node, credit=CREDIT))
+    set_safeguards(node, credit=2000)
     deal.act(seller, "receive-return", {"restock": True}).expect(200)
     # The first write-off includes the commission of 1.49 on the part that waits.
     for waiting in 2 * 1490, 1490 - 149:
@@ -211,12 +212,12 @@ def test_the_providers_fees_for_cancellations_use_up_the_credit(seller, buyer):
 
 def test_campaigns_pause_without_credit(node, seller, buyer):
     owe_two_labels(seller, buyer)
-    change_market(node, safeguards=GUARDS | {"credit": 2 * 1490})
+    set_safeguards(node, credit=2 * 1490)
     try:
         campaign = advertise(seller, seller.sell())
         wait_for(lambda: seller.api.get(campaign).expect(200)["is_out_of_credit"], True)
     finally:
-        change_market(node, safeguards=GUARDS)
+        set_safeguards(node, credit=CREDIT)
 
 
 def test_a_released_earning_is_refunded_only_by_staff(market, seller, buyer):

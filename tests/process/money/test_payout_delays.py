@@ -8,6 +8,7 @@ from harness.books import verify
 from harness.codes import confirm
 from harness.payouts import (ACCOUNT, balance, choose_bank, deliver, earn, onboard, pay_out,
                              payouts, wait_for)
+from harness.safeguards import lift
 from harness.story import Market, euros
 from harness.waiting import wait_until
 
@@ -66,6 +67,7 @@ def test_the_end_of_the_return_period_releases_the_earning(start_market):
 
 def test_without_the_hold_the_receipt_releases_the_earning(start_market):
     market = start_market({"orders.hold_until_completed": "false"})
+    lift(market, "payout_checks")
     seller = market.seller()
     deliver(seller, market.person())
     wait_for(lambda: balance(seller), (0, 0, 9000))
@@ -156,7 +158,7 @@ def test_a_debt_is_listed_and_written_off(market, seller, buyer):
     onboard(seller)
     order = earn(seller, buyer)
     pay_out(seller)
-    seller.api.post_with_key("/v1/refunds", {"order_id": order}).expect(201)
+    market.operator().post_with_key("/admin/refunds", {"order_id": order}).expect(201)
     wait_for(lambda: debts(market).get(seller.id), euros(9000))
     seller.api.get("/v1/admin/debts").expect_problem(403, "forbidden")
 

@@ -66,11 +66,12 @@ def test_a_sale_is_paid_out_on_schedule_and_verify_shows_the_books(start_node):
     assert status == 0 and out.splitlines()[1].split() == ["EUR", "2000", "0", "900", "0", "1100"]
 
 
-def test_a_refund_lowers_the_balance_by_the_share_of_that_sale(seller, buyer):
+def test_a_refund_lowers_the_balance_by_the_share_of_that_sale(market, seller, buyer):
     onboard(seller)
     order = earn(seller, buyer)
     pay_out(seller)
-    seller.api.post_with_key("/v1/refunds", {"order_id": order, "amount": euros(2500)}).expect(201)
+    refund = {"order_id": order, "amount": euros(2500)}
+    market.operator().post_with_key("/admin/refunds", refund).expect(201)
     wait_for(lambda: balance(seller), (0, 0, -2250))
     earn(seller, buyer, 5000)
     assert pay_out(seller)["amount"] == euros(4500 - 2250)

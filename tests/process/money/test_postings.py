@@ -49,7 +49,7 @@ def test_the_buyers_return_label_is_not_the_sellers_postage(seller, buyer):
     deal = Deal(seller, buyer, (listing, 2)).post("accepted", "delivered")
     send_back(deal, deal.line(listing))
     deal.act(seller, "receive-return", {"restock": True}).expect(200)
-    deal.wait_for_refunds(2000 - 690)
+    deal.wait_for_refunds(2000 - 490)
     assert deal.movements() == [("sale", 3600, 400), ("refund", -1800, -200)]
 
 

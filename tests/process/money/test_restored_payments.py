@@ -58,6 +58,7 @@ def test_a_lost_refund_goes_to_its_own_order_of_a_payment(shop):
     cancel(shop, next(one["id"] for one in shop.buyer.orders() if one["seller_id"] == other.id))
     wait_for(shop.refunded, [5000])
     shop.restore()
+    other.sign_in_again()
     shop.confirm()
     wait_for(lambda: (balance(shop.seller), balance(other)), ((4500, 0, 0), (0, 0, 0)))
     assert shop.refunded() == [5000] and shop.findings() == [("refund_booked", 5000)]
@@ -146,6 +147,8 @@ def test_each_seller_of_a_kept_charge_earns_what_the_buyer_has_not_got_back(shop
     wait_for(shop.refunded, [2000])
     [intent] = shop.stripe.find("payment_intent")
     shop.restore()
+    for seller in sellers:
+        seller.sign_in_again()
     lost = intent["metadata"]["resalehub_id"]
     keep = "ctl", "restore", "--keep", lost, "--admin", shop.node.admin
     assert "Confirm the restore first" in str(run_program(*keep))
@@ -163,7 +166,7 @@ def test_each_seller_of_a_kept_charge_earns_what_the_buyer_has_not_got_back(shop
 
 
 def test_a_buyer_cannot_cancel_an_order_that_was_shipped_after_the_backup(tmp_path):
-    with RestorableMarket(tmp_path, {"safeguards.enabled": True}) as shop:
+    with RestorableMarket(tmp_path) as shop:
         paid = shop.buyer.pay(check_out(shop, 2000))
         path = f"/v1/orders/{paid['order_ids'][0]}"
         shop.back_up()

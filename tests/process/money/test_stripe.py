@@ -14,8 +14,15 @@ from stripe import TransferReversal, WebhookSignature
 
 from harness.books import verify
 from harness.codes import add_app
-from harness.fake_stripe import API_KEY, TEST_KEY, WEBHOOK_SECRETS, FakeStripe, error
-from harness.fake_stripe.steps import attention, onboard, status_of
+from harness.fake_stripe import (
+    API_KEY,
+    LIVE_ON_LOOPBACK,
+    TEST_KEY,
+    WEBHOOK_SECRETS,
+    FakeStripe,
+    error,
+)
+from harness.fake_stripe.steps import attention, onboard, status_of, verified
 from harness.market import change_market, owner
 from harness.node import ROOT, Node, free_port, run_program
 from harness.parcels import RECIPIENT
@@ -43,7 +50,8 @@ def node(stripe, tmp_path_factory):
                "stripe.timeout_ms": 400 * TIMEOUT_FACTOR, "stripe.requests_per_s": 8000,
                "stripe.payment_methods": "card,ideal,bancontact,sepa_debit,paypal",
                "payments.currencies": "EUR,ISK", "payments.comparison_grace_ms": 0,
-               "log.level": "debug", "payouts.interval_ms": 7_776_000_000}) as running:
+               "log.level": "debug", "payouts.interval_ms": 7_776_000_000}
+              | LIVE_ON_LOOPBACK) as running:
         stripe.deliver_to(running.http)
         yield running
 
@@ -66,8 +74,9 @@ def payment_of(buyer, stripe):
 
 
 def refund(seller, order, amount):
+    """Only staff can refund a completed order."""
     body = {"order_id": order, "amount": euros(amount)}
-    return seller.api.post_with_key("/v1/refunds", body).expect(201)
+    return seller.market.operator().post_with_key("/admin/refunds", body).expect(201)
 
 
 def trade(stripe, seller, buyer):
@@ -244,7 +253,7 @@ def test_a_business_describes_itself(node, stripe, seller):
 
 def test_a_refused_account_is_reported_and_logged_with_its_reason(node, stripe, seller):
     stripe.accepts_losses = False
-    refusal = seller.api.post(ACCOUNT, {"country": "DE"}).json
+    refusal = verified(seller).api.post(ACCOUNT, {"country": "DE"}).json
     assert refusal["meta"]["failure_code"] == "account_creation_liability_unacknowledged"
     wait_until(lambda: re.search(r"stripe_refused.*unacknowledged.*req_", node.log_text()),
                "the refusal is logged with the id of the request")
@@ -261,13 +270,13 @@ def test_a_repeated_500_does_not_block_onboarding(stripe, seller):
         return carry_out()
 
     stripe.account_apis, stripe.faults["accounts"] = {"v1"}, fail_with_this_key
-    assert seller.api.post(ACCOUNT, {"country": "FI"}).status != 200
+    assert verified(seller).api.post(ACCOUNT, {"country": "FI"}).status != 200
     onboard(stripe, seller)
 
 
 def test_a_link_leads_to_the_form_only_while_details_are_missing(stripe, seller):
     def new_link():
-        return seller.api.post(ACCOUNT).expect(200)["onboarding"]["url"]
+        return verified(seller).api.post(ACCOUNT).expect(200)["onboarding"]["url"]
 
     link = new_link()
     assert stripe.account_of_link(link)["country"] == "DE"
@@ -535,24 +544,17 @@ def test_a_method_that_captures_at_once_completes_the_purchase(stripe, seller, b
     wait_for(lambda: len(buyer.orders()), 1)
 
 
-def test_the_safeguards_limit_a_debit_and_hold_its_earning(node, stripe, seller, buyer):
+def test_a_debit_is_limited_and_holds_its_earning(stripe, seller, buyer):
     def pay(price, method):
         checkout = buyer.check_out(seller.sell(price=euros(price), title=f"{method} {price}"))
         return buyer.try_to_pay(checkout, stripe.confirmation_token(method))
 
-    pay(10_001, "sepa_debit").expect_problem(409, "payment_pending")
-    stripe.finish_action(last_intent(stripe))
-    wait_for(lambda: len(buyer.orders()), 1)
-    change_market(node, safeguards={"on": True, "spam_holds": False})
-    try:
-        assert pay(10_002, "sepa_debit").expect(402)["meta"]["decline_code"] == "debit_too_large"
-        pay(10_003, "card").expect(200)
-        pay(10_000, "sepa_debit").expect_problem(409, "payment_pending")
-    finally:
-        change_market(node, safeguards={"on": False})
+    assert pay(10_001, "sepa_debit").expect(402)["meta"]["decline_code"] == "debit_too_large"
+    pay(10_001, "card").expect(200)
+    pay(10_000, "sepa_debit").expect_problem(409, "payment_pending")
     stripe.finish_action(last_intent(stripe))
     wait_for(lambda: [one["recallable_until"] is not None for one in seller.orders("seller")],
-             [True, False, False])
+             [True, False])
 
 
 def test_the_rate_limit_of_one_endpoint_pauses_no_other_call(stripe, seller, buyer):

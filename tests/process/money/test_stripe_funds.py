@@ -6,6 +6,7 @@ import concurrent.futures
 import pytest
 
 from harness.books import verify
+from harness.codes import confirm
 from harness.fake_stripe import FakeStripe
 from harness.fake_stripe.steps import attention, onboard, status_of
 from harness.node import Node
@@ -190,6 +191,7 @@ def test_a_first_month(stripe, market):
 
     def reopen():
         assert status_of(sellers[3]) == "closed"
+        confirm(sellers[3], "reauthenticate")
         accounts[3] = onboard(stripe, sellers[3], "DE")
 
     def withdraw():

@@ -2,16 +2,10 @@
 
 import pytest
 
-from harness.market import change_market
 from harness.payouts import ACCOUNT, balance, choose_bank, earn, onboard, payouts, wait_for
 from harness.story import PASSWORD, euros
 
 OPTIONS = {"cluster.partitions": 4, "payouts.interval_ms": 100, "payouts.amount_min": 1}
-
-
-@pytest.fixture(scope="module", autouse=True)
-def with_safeguards(node):
-    change_market(node, safeguards={"on": True, "forms_per_hour": 10_000})
 
 
 def transfers(seller):

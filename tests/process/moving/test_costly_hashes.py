@@ -32,8 +32,7 @@ def test_guesses_at_a_costly_hash_leave_other_sign_ins_alone(start_node, tmp_pat
 
 @pytest.mark.parametrize(("options", "costs", "is_accepted"), [
     ({}, "m=4194304,t=1", False),
-    ({}, "m=262144,t=100", True),
-    ({"safeguards.enabled": True}, "m=262144,t=100", False),
+    ({}, "m=262144,t=100", False),
     ({"auth.argon2_memory_bytes": 257 << 20}, "m=263168,t=1", True)])
 def test_own_ids_allow_the_hashes_of_this_node(start_node, tmp_path, options, costs, is_accepted):
     hashed = f"$argon2id$v=19${costs},p=1$c29tZXNhbHQxMjM0NTY3OA$c29tZXNhbHQxMjM0NTY3OA"

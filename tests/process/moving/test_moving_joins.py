@@ -4,7 +4,6 @@ import json
 
 import pytest
 from harness.codes import confirm
-from harness.market import change_market
 from harness.market_files import listing, person, run_import, write_market
 
 OPTIONS = {"cluster.partitions": 1}
@@ -29,22 +28,11 @@ def bring(node, tmp_path):
         path = write_market(tmp_path / "market.ndjson", records, source=tmp_path.name)
         return run_import(node, path, "--json")
 
-    change_market(node, safeguards={"on": False})
     return run
 
 
 @pytest.mark.parametrize(("members", "line"), DOUBTS)
-def test_a_doubtful_join_is_reported(bring, local, members, line):
-    ended = bring(person("old", email=local.email, **members))
-    assert ended.returncode == 0 and line in ended.stderr and local.id in ended.stderr, ended.stderr
-    assert json.loads(ended.stdout)["account_warnings"] == 1
-
-
-@pytest.mark.parametrize(("members", "line"), DOUBTS)
-def test_the_safeguards_refuse_a_doubtful_join_until_it_is_allowed(
-    node, bring, local, members, line
-):
-    change_market(node, safeguards={"on": True})
+def test_a_doubtful_join_is_refused_until_it_is_allowed(bring, local, members, line):
     record = person("old", email=local.email, **members)
     refused = bring(record)
     assert refused.returncode == 2 and line in refused.stderr and "allow_join" in refused.stderr
@@ -52,6 +40,7 @@ def test_the_safeguards_refuse_a_doubtful_join_until_it_is_allowed(
 
     allowed = bring(record | {"allow_join": True})
     assert allowed.returncode == 0 and line in allowed.stderr, allowed.stderr
+    assert local.id in allowed.stderr and json.loads(allowed.stdout)["account_warnings"] == 1
     assert "seller" in local.api.get("/v1/me").json["capabilities"]
     assert bring(record).returncode == 0
 

@@ -180,7 +180,6 @@ def test_notices_are_mailed_at_once_and_a_ban_closes_the_cases(start_node):
 
 def test_a_new_colour_notifies_nobody_and_new_fees_do(start_node):
     node = start_node(QUICK)
-    change_market(node, safeguards={"on": True, "staff_second_factor": False})
     olivia = owner(node)
     for members in {"colour": "#123456"}, {"fees": []}:
         current = olivia.api.get("/v1/market")

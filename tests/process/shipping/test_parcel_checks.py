@@ -5,10 +5,9 @@ from collections.abc import Iterator
 import pytest
 from harness.client import Response, fresh_key
 from harness.fake_sendcloud import PACKSTATION, FakeSendcloud
-from harness.market import change_market
 from harness.node import Node
 from harness.parcels import RECIPIENT, SENDER, points_near
-from harness.story import CARD, Person
+from harness.story import CARD, Person, buy_at_any_total
 
 CALLS_MAX = 8
 SMALL = {"size": "small", "from": "DE"}
@@ -26,13 +25,6 @@ def sendcloud() -> Iterator[FakeSendcloud]:
 def node(sendcloud: FakeSendcloud) -> Iterator[Node]:
     with Node(sendcloud.node_options() | {"limits.carrier_requests_per_min": CALLS_MAX}) as running:
         yield running
-
-
-@pytest.fixture
-def safeguards(node: Node, purchase: "Purchase") -> Iterator[None]:
-    change_market(node, safeguards={"on": True, "staff_second_factor": False})
-    yield
-    change_market(node, safeguards={"on": False})
 
 
 class Purchase:
@@ -56,9 +48,9 @@ class Purchase:
         return verdict["status"], verdict["field"]
 
     def buy_at_once(self, address: dict, **complete: bool) -> Response:
-        return self.buyer.api.post_with_key("/v1/checkouts", {
+        return buy_at_any_total(self.buyer.api.post_with_key, {
             "listing_id": self.listing["id"], "quantity": 1, "address": address,
-            "complete": {"payment_method": CARD} | complete})
+            "complete": complete})
 
 
 @pytest.fixture
@@ -83,8 +75,7 @@ def test_a_wrong_address_of_the_seller_stops_no_buyer(purchase: Purchase) -> Non
     assert purchase.choose(RECIPIENT).check() == ACCEPTED
 
 
-@pytest.mark.usefixtures("safeguards")
-def test_with_safeguards_no_route_pays_for_a_refused_parcel(purchase: Purchase) -> None:
+def test_no_route_pays_for_a_refused_parcel(purchase: Purchase) -> None:
     buyer, checkout, key = purchase.buyer, purchase.checkout, fresh_key()
     payment = {"checkout_id": checkout["id"], "payment_method": CARD}
     for response in (buyer.try_to_pay(checkout), buyer.api.post_with_key("/v1/payments", payment),
@@ -97,14 +88,6 @@ def test_with_safeguards_no_route_pays_for_a_refused_parcel(purchase: Purchase) 
     assert buyer.try_to_pay(checkout, key=key).expect(200) == paid
 
 
-def test_without_safeguards_a_payment_is_checked_only_on_request(purchase: Purchase) -> None:
-    refused = purchase.buy_at_once(WITHOUT_NUMBER, check_parcels=True)
-    refused.expect_problem(409, "delivery_unavailable")
-    purchase.buy_at_once(RECIPIENT, check_parcels=True).expect(201)
-    purchase.buy_at_once(WITHOUT_NUMBER).expect(201)
-    purchase.buyer.pay(purchase.checkout)
-
-
 def test_one_person_cannot_flood_the_carrier(purchase: Purchase, sendcloud: FakeSendcloud) -> None:
     sendcloud.requests.clear()
     verdicts = [purchase.check() for _ in range(2 * CALLS_MAX)]
@@ -112,7 +95,6 @@ def test_one_person_cannot_flood_the_carrier(purchase: Purchase, sendcloud: Fake
     assert CALLS_MAX <= asked == len(verdicts) - verdicts.count(UNCHECKED) < len(verdicts)
 
 
-@pytest.mark.usefixtures("safeguards")
 def test_a_silent_carrier_leaves_time_to_pay(purchase: Purchase, sendcloud: FakeSendcloud) -> None:
     sendcloud.faults["shipping-options"] = [lambda _: None]
     assert purchase.buyer.pay(purchase.checkout)["status"] == "completed"

@@ -1,6 +1,7 @@
 """Changed addresses, replaced labels, and what staff and operators see of a parcel in trouble."""
 
 from collections.abc import Callable
+from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -9,7 +10,6 @@ from harness.books import verify
 from harness.codes import confirm
 from harness.erasure import PROMPT_DELETION, Canaries, export, wait_until_erased
 from harness.fake_sendcloud import FakeSendcloud
-from harness.market import change_market
 from harness.node import Node
 from harness.operating import metric
 from harness.parcels import RECIPIENT, SENDER, Parcel, keep_label_usable
@@ -38,13 +38,10 @@ def listed(staff: Person, mark: str) -> list[str]:
     return [one["id"] for one in staff.api.get_all(f"/v1/admin/lists/orders?with={mark}")]
 
 
-@pytest.mark.parametrize("has_safeguards", [False, True])
 def test_the_old_label_can_still_win_and_only_one_is_paid(
-    node: Node, market: Market, seller: Person, buyer: Person, has_safeguards: bool
+    market: Market, seller: Person, buyer: Person
 ) -> None:
-    change_market(node, safeguards={"on": has_safeguards, "staff_second_factor": False})
     parcel = Parcel(seller, buyer).request_label()
-    change_market(node, safeguards={"on": False})
     old = parcel.id
     keep_label_usable(seller, parcel.path)
     buyer.api.post(f"{parcel.path}/change-address", MOVED).expect(200)
@@ -67,9 +64,16 @@ def test_the_old_label_can_still_win_and_only_one_is_paid(
 
 
 def test_the_buyer_corrects_a_refused_address_and_the_label_follows(
-    market: Market, seller: Person, buyer: Person
+    start_node: Callable[..., Node],
 ) -> None:
-    parcel = Parcel(seller, buyer, RECIPIENT | {"postal_code": "00000"}).request_label()
+    node = start_node({"limits.carrier_requests_per_min": 1})
+    market = Market(node.http, node.admin)
+    seller, buyer = market.seller(), market.person()
+    Parcel(seller, buyer)  # uses the buyer's one check, so the next payment has none
+    parcel = Parcel(seller, buyer, RECIPIENT | {"postal_code": "00000"})
+    node.stop()
+    node.restart({"limits.carrier_requests_per_min": None})
+    parcel.request_label()
     wait_for(lambda: outbound(parcel)["fault"], {"side": "recipient", "field": "postal_code"})
     wait_for_notice(parcel, buyer, "order.address_refused")
     wait_for_notice(parcel, seller, "shipment.label_failed")

@@ -126,6 +126,7 @@ def test_a_refused_label_costs_nothing_and_can_be_requested_again(sendcloud, nod
     parcel.wait_for_bookings(BOOKED)
     assert "Große Straße" not in node.log_text()
 
+    sendcloud.faults["shipping-options"] = [lambda _: (500, {})]  # so the payment is not checked
     abroad = Parcel(parcel.seller, parcel.buyer, RECIPIENT | {"country": "IT"}).request_label()
     assert abroad.wait_for("failed")["failure"] == "no_service"
 

@@ -34,7 +34,7 @@ def sendcloud() -> Iterator[FakeSendcloud]:
 
 @pytest.fixture(scope="module")
 def node(sendcloud: FakeSendcloud) -> Iterator[Node]:
-    options = {"safeguards.enabled": True, "limits.carrier_requests_per_min": 1000}
+    options = {"limits.carrier_requests_per_min": 1000}
     with Node(sendcloud.node_options() | options) as running:
         yield running
 

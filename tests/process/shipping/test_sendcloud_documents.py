@@ -121,7 +121,7 @@ def test_the_driver_reads_the_examples_of_the_documents():
 
 def test_the_driver_and_the_imitation_keep_to_the_documents():
     with FakeSendcloud() as sendcloud, Prisms(sendcloud.url) as prisms, Node(
-            prisms.node_options() | {"safeguards.enabled": True}) as node:
+            prisms.node_options()) as node:
         market = Market(node.http, node.admin)
         seller, buyer = market.seller(), market.person()
         point = points_near(buyer).expect(200)["data"][0]["point"]

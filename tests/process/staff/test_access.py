@@ -4,6 +4,7 @@ import json
 
 from harness.client import Client
 from harness.cluster import Cluster
+from harness.codes import add_app
 from harness.node import run_program
 from harness.payouts import choose_bank, earn, onboard, pay_out, payouts, wait_for
 from harness.story import euros
@@ -38,6 +39,7 @@ def test_an_operator_makes_the_first_administrator(node, market, buyer):
     def roles(*words):
         return run_program("ctl", "--admin", node.admin, "roles", *words)[0]
 
+    add_app(buyer)
     assert roles(buyer.email, "administrator") == 0
     buyer.api.get("/v1/admin/audit-log").expect(200)
     assert roles(buyer.email, "king") != 0 and roles("nobody@example.org", "support") != 0

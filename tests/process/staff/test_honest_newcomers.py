@@ -13,13 +13,12 @@ from harness.payouts import wait_for
 from harness.pictures import encode, photograph, upload
 from harness.story import CARD, DECLINED_CARD, Market, euros
 
-GUARDS = {"on": True, "staff_second_factor": False, "forms_per_hour": 100_000}
 LINK = "More photos at https://example.com/jacket"
 
 
 @pytest.fixture(autouse=True)
-def safeguards(node):
-    change_market(node, safeguards=GUARDS, membership={"on": False})
+def open_to_everybody(node):
+    change_market(node, membership={"on": False})
 
 
 def try_to_send(person, room, text):
@@ -104,7 +103,6 @@ def test_different_things_share_a_title_and_a_request_goes_to_many(market, selle
 
 def test_a_held_listing_says_why_and_is_corrected_without_staff(start_node):
     node = start_node()
-    change_market(node, safeguards=GUARDS)
     market = Market(node.http, node.admin)
     seller, moderator = market.seller(), market.staff("moderator")
     held = seller.sell(description=LINK)

@@ -5,9 +5,9 @@ from urllib.parse import parse_qs, urlsplit
 
 from harness.client import Client
 from harness.codes import add_app
-from harness.market import change_market
 from harness.market import owner as first_owner
 from harness.node import Node
+from harness.safeguards import lift
 from harness.story import PASSWORD, Market, Person
 from harness.waiting import wait_until
 
@@ -54,8 +54,6 @@ def test_the_owner_learns_of_a_new_administrator_and_of_her_own_removal(
 ) -> None:
     node = start_node()
     owner, thief = first_owner(node), Market(node.http, node.admin).person()
-    add_app(owner)
-    change_market(node, safeguards={"on": True})
 
     def announced() -> list[str]:
         notices = owner.api.get_all("/v1/notifications")
@@ -81,5 +79,6 @@ def test_a_link_admits_to_a_closed_market(start_node: Callable[..., Node]) -> No
 
     owner = sign_up("ada@example.com", market.operator().post("/admin/invitations").json["url"])
     set_roles(market, owner.get("/v1/me").json["id"], "administrator")
+    lift(node, "staff_second_factor")
     link = invite(owner, "ben@example.com")
     sign_up("ben@example.com", link["url"]).post(ACCEPT, token_of(link)).expect(204)

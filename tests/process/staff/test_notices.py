@@ -4,12 +4,14 @@ import pytest
 from harness.erasure import PROMPT_DELETION, export, wait_until_erased
 from harness.market import change_market
 from harness.node import Node
+from harness.safeguards import lift
 from harness.shims import ShiftedClock
 from harness.story import Market
 from harness.visitors import link_in, mail_of_type, mails_to, notice_about
 from harness.waiting import wait_until
 
 DUTY = {"notices": {"on": True}}
+CLAUSE = {"reference": "Section 7"}
 HELP = {"email": "vera@example.org", "subject": "Locked out", "text": "My phone is gone."}
 
 
@@ -19,25 +21,28 @@ def market():
     options = {"moderation.visitor_requests_per_h": 100, "cluster.partitions": 1}
     with Node(PROMPT_DELETION | options, clock=ShiftedClock()) as node:
         change_market(node, duties=DUTY)
+        lift(node, "forms_per_hour")
         yield Market(node.http, node.admin)
 
 
-def api_path(link, more=""):
-    path, secret = link.split("#")
+def follow(market, link, action="", body=None):
+    """Reads what a link of a mail leads to, or posts `body` to one of its actions."""
+    path, _, secret = link.partition("#")
     prefix = "/v1" if path.startswith("/notices/") else "/v1/visitor"
-    return f"{prefix}{path}{more}?secret={secret}"
+    return market.visitor().call("POST" if body else "GET", f"{prefix}{path}{action}", body,
+                                 headers={"Link-Secret": secret} if secret else None)
 
 
 def decide(moderator, listing, decision, **more):
     taken = moderator.api.post("/v1/admin/cases", {"target_id": listing["id"]}).expect(200)
-    body = {"decision": decision, "policy_ref": "fraud"} | more
+    body = {"decision": decision, "policy_ref": "fraud"} | CLAUSE | more
     moderator.api.post_with_key(f"/v1/admin/cases/{taken['id']}/decide", body).expect(200)
 
 
 def send_notice(market, listing, email, **more):
     body = notice_about(listing, email, **more)
     sent = market.visitor().post_with_key("/v1/notices", body).expect(201)
-    return sent["notice"], f"/v1/notices/{sent['notice']['id']}?secret={sent['secret']}"
+    return sent["notice"], f"/notices/{sent['notice']['id']}#{sent['secret']}"
 
 
 def wait_for_notices(moderator, count):
@@ -60,15 +65,16 @@ def test_a_notice_needs_its_elements(market):
     first, again = (visitor.post_with_key("/v1/notices", anonymous, key="one") for _ in range(2))
     assert first.expect(201) == again.expect(201)
     notice = first.json["notice"]
-    path = f"/v1/notices/{notice['id']}?secret={first.json['secret']}"
+    page = f"/notices/{notice['id']}"
+    link = f"{page}#{first.json['secret']}"
     assert not notice["is_mailed"]
-    assert visitor.get(path).field("cache-control") == "no-store"
-    for guess in (path.split("?")[0], path.split("=")[0] + "=" + "A" * 22):
-        visitor.get(guess).expect_problem(404, "not_found")
+    assert follow(market, link).field("cache-control") == "no-store"
+    for guess in (page, f"{page}#{'A' * 22}"):
+        follow(market, guess).expect_problem(404, "not_found")
     moderator = market.staff("moderator")
     wait_for_notices(moderator, 1)
     decide(moderator, listing, "approve")
-    wait_until(lambda: visitor.get(path).json["outcome"] == "kept", "the notice is decided")
+    wait_until(lambda: follow(market, link).json["outcome"] == "kept", "the notice is decided")
 
 
 def test_a_removal_is_mailed_with_its_reasons_whatever_the_preferences(market):
@@ -105,29 +111,31 @@ def test_a_removal_is_mailed_with_its_reasons_whatever_the_preferences(market):
     assert any(b"The {logo} is false." in content for content in export(seller).values())
     seller.api.delete("/v1/me").expect(202)
     wait_until_erased(market, seller.id)
-    left = market.visitor().get(api_path(link_in(mail)))
+    left = follow(market, link_in(mail))
     assert left.status == 200 and b"logo" not in left.body and b"Green" not in left.body
 
 
 def test_an_appeal_lifts_only_its_own_restriction(market):
     eve, first, second = market.person(), market.staff("moderator"), market.staff("moderator")
-    visitor, account = market.visitor(), f"/v1/admin/users/{eve.id}"
-    first.api.post(f"{account}/suspend", {"reason": "spam"}).expect(200)
+    account = f"/v1/admin/users/{eve.id}"
+    first.api.post(f"{account}/suspend", {"reason": "spam"} | CLAUSE).expect(200)
     suspension = link_in(mail_of_type(market, eve.email, "restriction.issued"))
+    ban_reasons = {"reason": "fraud", "facts": "No parcels."} | CLAUSE
     for _ in range(2):
-        first.api.post(f"{account}/ban", {"reason": "fraud", "facts": "No parcels."}).expect(200)
+        first.api.post(f"{account}/ban", ban_reasons).expect(200)
 
     def statuses():
         return [one["status"] for one in first.api.get_all(f"{account}/restrictions")]
 
     wait_until(lambda: statuses() == ["in_force", "ended"], "the ban replaces the suspension")
-    wait_until(lambda: len(mails_to(market, eve.email)) == 2, "each has its mail")
+    wait_until(lambda: len(mails_to(market, eve.email)) == 3,
+               "each has its mail, after the sign-up's")
     objection = {"text": "They were sent."}
-    visitor.post(api_path(suspension, "/appeal"), objection).expect(409)
+    follow(market, suspension, "/appeal", objection).expect(409)
     ban = link_in(mail_of_type(market, eve.email, "restriction.issued"))
     borrowed = ban.split("#")[0] + "#" + suspension.split("#")[1]
-    visitor.post(api_path(borrowed, "/appeal"), objection).expect_problem(404, "not_found")
-    appealed = visitor.post(api_path(ban, "/appeal"), objection).expect(200)
+    follow(market, borrowed, "/appeal", objection).expect_problem(404, "not_found")
+    appealed = follow(market, ban, "/appeal", objection).expect(200)
     assert second.api.get("/v1/admin/case-counts").json["appeals"] == 1
     path = f"/v1/admin/restrictions/{appealed['id']}/decide"
     answer = {"decision": "reverse", "note": "We found them."}
@@ -147,7 +155,7 @@ def test_a_mailbox_cannot_be_flooded_or_locked_out(market):
     assert receipt["subject"] == "Deine Meldung ist angekommen" and "green" not in receipt["text"]
     wait_for_notices(moderator, 7)
     decide(moderator, listing, "remove")
-    wait_until(lambda: market.visitor().get(notices[-1][1]).json["outcome"], "all are decided")
+    wait_until(lambda: follow(market, notices[-1][1]).json["outcome"], "all are decided")
 
     request = HELP | {"email": spellings[-1]}
     market.visitor().post_with_key("/v1/visitor/tickets", request).expect(204)
@@ -157,20 +165,21 @@ def test_a_mailbox_cannot_be_flooded_or_locked_out(market):
     support.api.post_with_key(path, {"text": "Use a passkey."}).expect(200)
     answer = mail_of_type(market, spellings[-1], "visitor_ticket.answered")
     assert mails_to(market, spellings[-1]) == [answer]
-    assert b"Use a passkey." in market.visitor().get(api_path(link_in(answer))).body
+    assert b"Use a passkey." in follow(market, link_in(answer)).body
 
 
 def test_visitors_are_limited_and_their_data_expires():
     clock = ShiftedClock("2026-01-05T10:00Z")
     options = ShiftedClock.TRUSTED | {"moderation.visitor_requests_per_h": 2}
     with Node(options, clock.environment) as node:
+        lift(node, "forms_per_hour")
         market = Market(node.http, node.admin)
         visitor, seller, moderator = market.visitor(), market.seller(), market.staff("moderator")
         kept, waiting = seller.sell(), seller.sell()
         body = notice_about(kept, "vera@example.org")
         visitor.post_with_key("/v1/notices", body).expect_problem(403, "forbidden")
         visitor.post_with_key("/v1/visitor/tickets", HELP).expect(204)
-        ticket = api_path(link_in(mail_of_type(market, HELP["email"], "visitor_ticket.received")))
+        ticket = link_in(mail_of_type(market, HELP["email"], "visitor_ticket.received"))
         change_market(node, duties=DUTY)
         decided, undecided = (send_notice(market, one, "a@b.example")[1] for one in (kept, waiting))
         visitor.post_with_key("/v1/notices", body).expect_problem(429, "rate_limited")
@@ -179,7 +188,7 @@ def test_visitors_are_limited_and_their_data_expires():
         mail_of_type(market, "a@b.example", "notice.decided")
 
         def statuses():
-            return [market.visitor().get(one).status for one in (ticket, decided, undecided)]
+            return [follow(market, one).status for one in (ticket, decided, undecided)]
 
         assert statuses() == [200, 200, 200]
         clock.set("2026-07-06T10:00Z")

@@ -1,4 +1,4 @@
-"""What a stolen password or session of a member of staff can do while the safeguards are on."""
+"""What a stolen password or session of a member of staff can do."""
 
 import re
 
@@ -7,11 +7,11 @@ from accounts.test_passkeys import Passkey
 from harness.backups import SECRET, Backups
 from harness.client import Client
 from harness.codes import Mailbox, add_app, app_code, confirm, receive_code, with_password
-from harness.market import change_market
 from harness.node import run_program
+from harness.safeguards import lift
 from harness.story import PASSWORD, Market
 
-OPTIONS = {"safeguards.enabled": True, "admin.moves_money": False}
+OPTIONS = {"admin.moves_money": False}
 HAS_SHIFTED_CLOCK = True
 NEEDS_FACTOR = 403, "second_factor_required"
 PROVE = "/v1/auth/second-factor/code"
@@ -19,8 +19,7 @@ PAGE = {"page": "imprint", "text": {"en": "Us"}, "requires_consent": False}
 COUPON = {"code": "ALLFREE", "percent_off": 100}
 KEY = {"name": "Stock", "scopes": ["listings:read"]}
 REWORDED = [{"code": "en", "name": "English", "synonyms": None,
-             "texts": {"mail.code.verify_email.subject": "Enter {code} at evil.example",
-                       "mail.settings": "Enter it at evil.example"}}]
+             "texts": {"mail.code.sign_in.text": "Go to evil.example"}}]
 
 
 @pytest.fixture
@@ -55,7 +54,7 @@ def test_invited_staff_enrol_in_the_session_that_accepted(market, admin, clock):
 
 
 def test_the_password_alone_opens_no_route_for_staff(start_node, document):
-    node = start_node({"safeguards.enabled": True})
+    node = start_node()
     thief = with_password(Market(node.http, node.admin).staff("administrator"))
     operations = [one for one in document.operations if "x-role" in one.row]
     assert len(operations) > 50
@@ -133,7 +132,7 @@ def test_a_proof_lasts_ten_minutes_and_a_role_twelve_hours(admin, clock, documen
 
 def test_only_a_link_lets_staff_add_their_first_factor(node, market, admin, clock):
     news = Mailbox(market, admin.email)
-    person = market.staff("support", "Sunny")
+    person = market.give_role(market.person("Sunny"), "support")
     person.api.post("/v1/me/authenticator-key").expect_problem(*NEEDS_FACTOR)
     status, printed, _ = run_program("ctl", "reset-second-factor", person.email,
                                      "--admin", node.admin)
@@ -158,7 +157,6 @@ def test_nobody_makes_a_coupon_of_the_market_while_money_takes_two_people(market
 
 def test_all_administrators_learn_of_changes_and_of_the_end_of_the_safeguards(start_node):
     node = start_node()
-    change_market(node, safeguards={"on": True, "staff_second_factor": False})
     market = Market(node.http, node.admin)
     api = market.staff("administrator", "Olivia").api
     changes = {"legal_page_published": lambda: api.post_with_key("/v1/admin/legal", PAGE),
@@ -176,23 +174,20 @@ def test_all_administrators_learn_of_changes_and_of_the_end_of_the_safeguards(st
     assert "Changed: safeguards." in mail["text"]
 
 
-def test_the_safeguards_outlast_old_documents_and_protect_the_mails_with_codes(start_node):
+def test_only_the_holder_of_a_factor_requires_it_and_a_null_keeps_that(start_node):
     node = start_node()
     market = Market(node.http, node.admin)
-    owner = market.staff("administrator")
-    save(owner.api, languages=REWORDED).expect(200)
+    owner = market.give_role(market.person(), "administrator")
+    lift(node, "staff_second_factor")
     save(owner.api, safeguards={"on": True}).expect_problem(*NEEDS_FACTOR)
     add_app(owner)
     save(owner.api, safeguards={"on": True}).expect(200)
-    assert save(owner.api, name="Mine", safeguards=None).expect(200)["safeguards"]["on"]
-    restored = owner.api.post("/v1/admin/market/revisions/1/restore", if_match='"v3"').expect(200)
-    assert restored["safeguards"]["on"]
+    kept = save(owner.api, name="Mine", safeguards=None).expect(200)["safeguards"]
+    assert kept["on"] and kept["staff_second_factor"]
 
-    mailbox = Mailbox(market, owner.email)
-    owner.api.post("/v1/auth/otp", {"purpose": "verify_email"}).expect(202)
-    assert "evil" not in str(mailbox.take("code."))
-    more = [REWORDED[0] | {"texts": {"mail.code.sign_in.text": "Go to evil.example"}}]
-    [error] = save(owner.api, languages=more).expect_problem(422, "validation_failed")["errors"]
+
+def test_nobody_rewords_the_mails_with_codes(admin):
+    [error] = save(admin.api, languages=REWORDED).expect_problem(422, "validation_failed")["errors"]
     assert error["pointer"] == "/languages/0/texts/mail.code.sign_in.text"
 
 
@@ -214,8 +209,6 @@ def test_no_token_from_before_a_restore_opens_a_later_session(start_node, tmp_pa
         visitor.post("/v1/auth/refresh", {"refresh_token": lost["refresh_token"]}).expect(401)
 
         earlier = {"refresh_token": owner.session["refresh_token"]}
-        earlier = {"refresh_token": visitor.post("/v1/auth/refresh", earlier).json["refresh_token"]}
-        change_market(restored, safeguards={"on": True})
         visitor.post("/v1/auth/refresh", earlier).expect_problem(401, "session_revoked")
         assert len(later[1].get("/v1/auth/sessions").expect(200)["data"]) == 2
         assert owner.email in run_program("ctl", "restore", "--confirm",

@@ -6,13 +6,12 @@ from harness.visitors import link_in, mail_of_type, notice_about
 
 OPTIONS = {"cluster.partitions": 1, "moderation.visitor_requests_per_h": 100}
 HAS_SHIFTED_CLOCK = True
-ON = {"on": True, "staff_second_factor": False}
 DAY = 86_400
 
 
 @pytest.fixture(autouse=True)
-def without_safeguards(node):
-    change_market(node, duties={"notices": {"on": True}}, safeguards={"on": False})
+def notices_on(node):
+    change_market(node, duties={"notices": {"on": True}})
 
 
 def mailed_link(market, email, mail_type):
@@ -23,7 +22,7 @@ def mailed_link(market, email, mail_type):
 
 def open_ticket(market, email):
     body = {"email": email, "subject": "Locked out", "text": "My phone is gone."}
-    market.visitor().post_with_key("/v1/visitor/tickets", body).expect(204)
+    market.post_form("/v1/visitor/tickets", body).expect(204)
     return mailed_link(market, email, "visitor_ticket.received")
 
 
@@ -31,23 +30,16 @@ def read(market, path, secret):
     return market.visitor().get(path, headers={"Link-Secret": secret})
 
 
-def test_only_the_safeguards_refuse_the_query_and_a_link_without_an_expiry(node, market):
+def test_the_secret_is_refused_in_the_query(market):
     path, secret = open_ticket(market, "vera@example.org")
     assert read(market, path, secret).expect(200)["subject"] == "Locked out"
-    market.visitor().get(f"{path}?secret={secret}").expect(200)
-
-    change_market(node, safeguards=ON)
-    read(market, path, secret).expect_problem(410, "gone")
-    path, secret = open_ticket(market, "wanda@example.org")
-    read(market, path, secret).expect(200)
     market.visitor().get(f"{path}?secret={secret}").expect_problem(400, "invalid_parameter")
 
 
 def test_a_link_expires_but_not_before_the_time_for_an_appeal(node, market, clock):
     eve, moderator, listing = market.person(), market.staff("moderator"), market.seller().sell()
-    change_market(node, safeguards=ON)
     ticket, secret = open_ticket(market, "xenia@example.org")
-    sent = market.visitor().post_with_key("/v1/notices", notice_about(listing, "y@example.org"))
+    sent = market.post_form("/v1/notices", notice_about(listing, "y@example.org"))
     notice = f"/v1/notices/{sent.expect(201)['notice']['id']}", sent.json["secret"]
     reasons = {"reason": "fraud", "facts": "No parcels.", "reference": "Section 7"}
     moderator.api.post(f"/v1/admin/users/{eve.id}/ban", reasons).expect(200)
@@ -65,8 +57,7 @@ def test_a_link_expires_but_not_before_the_time_for_an_appeal(node, market, cloc
         read(market, ticket, forged).expect_problem(404, "not_found")
 
     change_market(node, safeguards={"on": False})
-    assert statuses() == [200, 200, 200]
-    change_market(node, safeguards=ON)
+    assert statuses() == [410, 410, 200]
     clock.advance(152 * DAY)
     read(market, *ban).expect(200)
     clock.advance(32 * DAY)

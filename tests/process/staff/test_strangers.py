@@ -1,4 +1,4 @@
-"""Scams and spam in a market with the safeguards (docs/market/strangers.md)."""
+"""Scams and spam (docs/market/strangers.md)."""
 
 import uuid
 
@@ -6,13 +6,12 @@ import pytest
 
 from harness.books import verify
 from harness.codes import confirm
-from harness.market import change_market
 from harness.node import Node
 from harness.payouts import wait_for
 from harness.pictures import encode, photograph, upload
+from harness.safeguards import lift, set_safeguards
 from harness.story import euros
 
-GUARDS = {"on": True, "staff_second_factor": False, "forms_per_hour": 100_000}
 LINK = "Your item is sold. Confirm at resalehub-payout.top/confirm"
 ADVERT = "Hello {}, I sell the finest watches at half of their price in my profile. Offer {}"
 
@@ -25,8 +24,8 @@ def node(clock):
 
 
 @pytest.fixture(autouse=True)
-def safeguards(node):
-    change_market(node, safeguards=GUARDS)
+def default_safeguards(node):
+    set_safeguards(node, spam_holds=True, contacts_per_day=30)
 
 
 @pytest.fixture
@@ -143,7 +142,7 @@ def test_honest_repeats_are_delivered(market, buyer, seller):
 
 
 def test_rooms_offers_and_questions_share_one_limit(node, buyer, seller):
-    change_market(node, safeguards=GUARDS | {"contacts_per_day": 3})
+    set_safeguards(node, contacts_per_day=3)
     ways = [lambda id: ("/v1/rooms", {"listing_id": id}),
             lambda id: (f"/v1/listings/{id}/offers", {"amount": euros(4000)}),
             lambda id: (f"/v1/listings/{id}/questions", {"text": "Is it warm?"})]
@@ -159,12 +158,12 @@ def test_rooms_offers_and_questions_share_one_limit(node, buyer, seller):
 
 def test_a_repeated_text_photo_or_title_waits(seller, moderator):
     photo = upload(seller, encode(photograph()))["id"]
-    for public, sell in [(2, lambda n: seller.sell(title="Lamp" + "!" * n)),
+    for public, sell in [(2, lambda n: seller.sell(title="Lamp" + "!" * n, description="Bright")),
                          (2, lambda n: coat(seller, images=[photo])),
                          (20, lambda n: seller.sell(title="Shirt", description=f"Size {n}"))]:
         assert [sell(n)["status"] for n in range(public + 1)] == (
             ["published"] * public + ["pending_review"])
-    assert seller.edit(coat(seller), title="Lamp")["title"] != "Lamp"
+    assert seller.edit(coat(seller, description="Bright"), title="Lamp")["title"] != "Lamp"
     claim(moderator, seller, 4)
 
 
@@ -185,9 +184,9 @@ def test_only_staff_may_be_named_like_the_market(buyer, moderator):
     assert buyer.api.get(f"/v1/users/{moderator.id}").json["is_staff"]
 
 
-def test_without_the_safeguards_a_link_arrives_with_a_warning_and_a_case(
+def test_without_spam_holds_a_link_arrives_with_a_warning_and_a_case(
         node, market, buyer, moderator):
-    change_market(node, safeguards={"on": False})
+    lift(node, "spam_holds")
     seller, room, message = approach(market, buyer, LINK)
     assert texts(seller, room) == [LINK] and "link" in message["warnings"]
     decide(moderator, claim(moderator, buyer, 1), "reject").expect(200)

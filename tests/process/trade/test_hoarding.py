@@ -8,13 +8,11 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from harness.client import Client, fresh_key
 from harness.codes import Mailbox
-from harness.market import change_market
 from harness.node import Node
+from harness.safeguards import lift, set_safeguards
 from harness.story import CARD, CARD_WITH_SECOND_STEP, DECLINED_CARD, SILENT_CARD, Market
 from harness.waiting import wait_until
 
-GUARDS = {"on": True, "spam_holds": False, "staff_second_factor": False, "forms_per_hour": 1000,
-          "unpaid_pieces": 4}
 OPTIONS = {"http.trusted_proxies": "127.0.0.1", "payments.declines_per_day": 3}
 addresses = (f"192.0.2.{number}" for number in itertools.count(1))
 
@@ -34,7 +32,7 @@ def at_new_address(node: Node) -> Market:
 @pytest.fixture(scope="module")
 def guarded():
     with Node(OPTIONS) as node:
-        change_market(node, safeguards=GUARDS)
+        set_safeguards(node, unpaid_pieces=4)
         yield node
 
 
@@ -50,15 +48,17 @@ def try_to_reserve(buyer, checkout, key=None):
 def buy_at_once(buyer, listing, method=CARD, quantity=1):
     """Has its own connection, so that several can run in parallel."""
     api = buyer.market.client_class(buyer.market.http, buyer.api.token)
+    total = listing["price"] | {"amount": quantity * listing["price"]["amount"]}
     response = api.post_with_key("/v1/checkouts", {
-        "listing_id": listing["id"], "quantity": quantity, "complete": {"payment_method": method}})
+        "listing_id": listing["id"], "quantity": quantity,
+        "complete": {"payment_method": method, "expected_total": total}})
     api.close()
     return response
 
 
 def test_a_newcomer_cannot_take_all_gifts(start_node):
     node = start_node()
-    change_market(node, safeguards=GUARDS | {"contacts_per_day": 2})
+    set_safeguards(node, contacts_per_day=2)
     market = Market(node.http, node.admin)
     seller, buyer = market.seller(), market.person()
     *gifts, third = [seller.sell(price={"amount": 0, "currency": "EUR"}) for _ in range(3)]
@@ -156,13 +156,15 @@ def test_parallel_payments_keep_to_the_declines_of_a_day(shop):
     seller, buyer = shop.seller(), shop.person()
     listings = [seller.sell() for _ in range(8)]
     with ThreadPoolExecutor(8) as pool:
-        statuses = pool.map(lambda one: buy_at_once(buyer, one, DECLINED_CARD).status, listings)
-        assert Counter(statuses) == {402: 3, 422: 5}
+        responses = pool.map(lambda one: buy_at_once(buyer, one, DECLINED_CARD), listings)
+        statuses = Counter(one.status for one in responses)
+    assert (statuses[402], statuses[422] + statuses[429]) == (3, 5)
+    assert buy_at_once(buyer, seller.sell()).expect(422)["meta"]["reason"] == "too_many_declines"
 
 
 def test_many_declines_stop_only_those_who_have_some_and_alert_administrators(start_node):
     node = start_node(OPTIONS | {"payments.declines_per_day": 20})
-    change_market(node, safeguards=GUARDS | {"declines_per_hour": 11})
+    set_safeguards(node, declines_per_hour=11)
     shop = at_new_address(node)
     news = Mailbox(shop, shop.staff("administrator").email)
     listing = shop.seller().sell(quantity=100)
@@ -203,7 +205,6 @@ def read_pages(api: Client, path: str) -> list[list[str]]:
 
 def test_no_seller_fills_a_page_and_the_cursor_reaches_every_listing_once(start_node):
     node = start_node()
-    change_market(node, safeguards=GUARDS)
     market = Market(node.http, node.admin)
     api, seller_of = market.visitor(), {}
 
@@ -232,5 +233,5 @@ def test_no_seller_fills_a_page_and_the_cursor_reaches_every_listing_once(start_
     assert Counter(map(seller_of.get, shown))[flooder] == 4
     own = read_pages(api, f"/v1/listings?seller_id={flooder}&limit=24")
     assert [len(one) for one in own] == [24, 6]
-    change_market(node, safeguards=GUARDS | {"mixed_pages": False})
+    lift(node, "mixed_pages")
     assert set(map(seller_of.get, read_pages(api, "/v1/search?limit=24")[0])) == {flooder}

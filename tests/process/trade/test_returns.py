@@ -64,9 +64,8 @@ def test_a_refused_return_address_waits_for_the_seller(seller: Person, buyer: Pe
     deal.send_back()
 
 
-def test_the_safeguards_refuse_a_return_to_a_third_country() -> None:
+def test_a_return_to_a_third_country_is_refused() -> None:
     with Node() as node:
-        change_market(node, safeguards={"on": True})
         market = Market(node.http, node.admin)
         deal = Clothes(market.seller("Sam"), market.person("Ada"))
         deal.step(deal.buyer, "request-return", reason="Tight", kind="unwanted")
