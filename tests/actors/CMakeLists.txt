@@ -43,6 +43,7 @@ resalehub_test(actors
   market/vat_number_test.cpp
   market/presets_test.cpp
   market/redirect_test.cpp
+  market/safeguards_test.cpp
   market/settings_test.cpp
   money/balance_test.cpp
   money/books_test.cpp

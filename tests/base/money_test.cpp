@@ -44,6 +44,19 @@ TEST_CASE("the exponent of a currency comes from ISO 4217") {
   CHECK(currency{}.text().empty());
 }
 
+TEST_CASE("the rough worth of money follows the rate and the decimal places") {
+  const auto forints = *currency::from_text("HUF");
+  CHECK(rough_worth(euros(5000), forints) == 2'000'000);
+  CHECK(rough_worth(euros(5000), yen(0).currency) == 9000);
+  CHECK(rough_worth(euros(5000), *currency::from_text("KWD")) == 17'500);
+  CHECK(rough_worth(yen(9000), forints) == 2'000'000);
+  CHECK(rough_worth(yen(1), currency::euro()) == 1);
+  CHECK(rough_worth(yen(-1), currency::euro()) == -1);
+  CHECK(rough_worth(euros(1299), currency::euro()) == 1299);
+  CHECK(rough_worth(euros(money_amount_max), forints) == money_amount_max);
+  CHECK(rough_worth(euros(-money_amount_max), forints) == -money_amount_max);
+}
+
 TEST_CASE("money adds and multiplies") {
   CHECK(add(euros(1299), euros(1)) == euros(1300));
   CHECK(add(money{}, yen(5)) == yen(5));

@@ -1,7 +1,9 @@
 #include "actors/market/market.hpp"
 
+#include "actors/accounts/staff_alert.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/market/presets.hpp"
+#include "actors/ports/index_rows.hpp"
 #include "tests/support/every_entity.hpp"
 
 namespace resalehub::market {
@@ -124,6 +126,27 @@ TEST_CASE("all commands of the market in all phases") {
         "claim_ownership: ok -\n"
         "claim_ownership: ok gone\n"
         "claim_ownership: not_found not_found\n");
+}
+
+TEST_CASE("the beginning of the safeguards is announced once, to all staff") {
+  const auto id = derive_id({});
+  given_market market{id};
+  market.when(staff_caller, announce_safeguards{}).refused(code::not_found);
+  const auto first = market.when(runtime_caller, announce_safeguards{});
+  CHECK(first.then(safeguards_announced{}).made().reply.created);
+  const auto again = market.after(runtime_caller, announce_safeguards{})
+                         .when(runtime_caller, announce_safeguards{});
+  CHECK(again.then().made().effects.empty());
+  CHECK_FALSE(again.made().reply.created);
+
+  const auto ada = nth<user_id>(1);
+  const index_rows_page staff{{row_key::newest_first(noon, ada), ""}};
+  const receive_answer page{.tag = first.effects<call_port>().at(0).tag, .value = packed(staff)};
+  const auto alerts = market.when(id, page).then().effects<send>();
+  REQUIRE(alerts.size() == 1);
+  CHECK(alerts[0].to == ada);
+  CHECK(alerts[0].command ==
+        pack_command(user::alert{user::alert_topic::safeguards_began, id, instant{}}));
 }
 
 TEST_CASE("the market delivers the role of its first owner") {

@@ -60,7 +60,7 @@ TEST_CASE("one decision claims all available earnings, once", "[ledger]") {
 TEST_CASE("advances and costs each have the whole credit", "[ledger]") {
   using enum credit_purpose;
   auto settings = market::default_settings();
-  settings.safeguards = market::safeguard_settings{.on = true, .credit = 1000};
+  settings.safeguards = market::safeguard_settings{.credit = 1000};
   const auto order = nth<order_id>(1);
   auto seller = onboarded().in_market(settings);
   seller.when(order, use_credit{label, 0, 1490}).then();
@@ -84,6 +84,42 @@ TEST_CASE("advances and costs each have the whole credit", "[ledger]") {
   seller.at(noon + cost_memory)
       .when(order, use_credit{cancellation, 1})
       .then(counted_cost{order, cancellation, 1, noon + 2 * cost_memory});
+}
+
+TEST_CASE("two currencies share one credit by their worth", "[ledger]") {
+  using enum credit_purpose;
+  const auto huf = *currency::from_text("HUF");
+  const auto order = nth<order_id>(1);
+  const auto use = [](credit_purpose purpose, std::int64_t amount, std::optional<currency> unit) {
+    use_credit command{.purpose = purpose, .amount = amount};
+    if (unit) command.currency = *unit;
+    return command;
+  };
+  auto seller = onboarded().after(order, use(refund, 1'600'000, huf));  // 40 euros
+  SECTION("advances") {
+    seller.when(order, use(refund, 1001, eur)).refused(code::credit_exhausted);
+    seller.when(order, use(refund, 400'400, huf)).refused(code::credit_exhausted);
+    seller.after(order, use(refund, 1000, eur)).after(order, use(refund, -1'600'000, huf));
+    CHECK(reserved_worth(*seller.state().credit, eur) == 1000);
+    seller.when(order, use(refund, -1000, eur)).then(credit_use{});
+  }
+  SECTION("a debt that replaces its reservation") {
+    seller.after(order, charge_postage{nth<shipment_id>(1), {1'600'000, huf}, 1'600'000});
+    CHECK((*seller.state().credit == credit_use{}));
+    seller.when(order, use(refund, 1000, eur)).then_a<credit_use>();
+    seller.when(order, use(refund, 1001, eur)).refused(code::credit_exhausted);
+  }
+  SECTION("a reservation without a currency that is released with one") {
+    const auto unit = GENERATE_COPY(eur, huf);
+    seller.after(order, use(refund, 490, {})).after(order, use(refund, -490, unit));
+    CHECK(reserved_worth(*seller.state().credit, eur) == 4000);
+    seller.when(order, use(refund, -1'600'000, huf)).then(credit_use{});
+  }
+  SECTION("costs") {
+    seller.after(order, use(cancellation, 1'999'600, huf));
+    seller.after(nth<order_id>(2), use(cancellation, 1, eur));
+    seller.when(nth<order_id>(3), use(cancellation, 1, eur)).refused(code::credit_exhausted);
+  }
 }
 
 TEST_CASE("the clicks until a payout are one of its items", "[ledger]") {

@@ -1,5 +1,6 @@
 #include "actors/trade/coupons/coupon.hpp"
 
+#include "actors/market/presets.hpp"
 #include "actors/trade/coupons/coupon_uses.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
@@ -76,6 +77,29 @@ TEST_CASE("a use comes back with the last order that the coupon has discounted",
 
   auto overtaken = active().after(first, use_in(1)).after(first, coupon_counter::give_back{});
   CHECK(overtaken.after(first, listing::convert{1}).state().uses.used == 0);
+}
+
+TEST_CASE("the uses of the market's coupon in two currencies share one budget", "[coupon]") {
+  auto settings = market::default_settings();
+  settings.safeguards = market::safeguard_settings{.coupon_budget = 1500};
+  const terms half{{.code = "HALF", .percent_off = 50}};
+  const auto use_for = [&](const money& price) {
+    const listing::quote cup{
+        nth<listing_id>(1), ann, "Cup", price, 5, listing::sale_status::on_sale, 2};
+    const auto ctx = absent().in_market(settings).context_of(bob);
+    const auto plan = checkout::plan_purchase({.lines = {{cup, 1}}, .coupons = {half}}, ctx);
+    REQUIRE(plan.ok());
+    const auto limit = checkout::coupon_limits_of(*plan).begin()->second;
+    return coupon_counter::hold{1, bob, limit.uses_max,
+                                checkout::budget_claim_of(limit, *plan).value()};
+  };
+  const auto forints = *currency::from_text("HUF");
+  auto shared = given_coupon{derive_id("HALF", {})}.after(operator_caller, create{half.rules});
+  shared.after(first, use_for({800'000, forints}));  // takes off the worth of 10 euros
+  shared.when(second, use_for({1000, currency::euro()})).then_a<counted>();
+  shared.when(second, use_for({1002, currency::euro()})).refused(code::coupon_unavailable);
+  shared.when(second, use_for({400'000, forints})).then_a<counted>();
+  shared.when(second, use_for({400'800, forints})).refused(code::coupon_unavailable);
 }
 
 TEST_CASE("a coupon takes every transition and no other", "[coupon]") {
