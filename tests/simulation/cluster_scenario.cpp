@@ -8,6 +8,7 @@
 #include "tests/simulation/workload_mix.hpp"
 #include "tests/simulation/workloads/account_entity.hpp"
 #include "tests/simulation/workloads/alarm_entity.hpp"
+#include "tests/simulation/workloads/deals/parcel_labels.hpp"
 #include "tests/simulation/workloads/register_entity.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 
@@ -110,6 +111,15 @@ void shorten_fault_phase(run_options& options, schedule& faults, std::int64_t to
   for (auto& one : faults) one.duration_ms = std::min(one.duration_ms, end_ms - one.at_ms);
 }
 
+/// Returns nothing for the defaults.
+std::optional<market::safeguard_settings> safeguards_for(const run_options& options) {
+  if (std::ranges::count(options.workloads, "tricks") > 0) return safeguards_of_tricks();
+  // Only without this switch can an earning be paid out before its order is returned.
+  if (std::ranges::count(options.workloads, "fees") > 0 && options.seed % 2 == 0)
+    return market::safeguard_settings{.payout_checks = false};
+  return std::nullopt;
+}
+
 run_result run(run_options options, schedule faults, trace& log) {
   for (const auto& name : options.workloads)
     if (!can_share_run(name, "days"))
@@ -165,6 +175,7 @@ run_result run(run_options options, schedule faults, trace& log) {
                                  .extension_s = static_cast<std::int64_t>(options.seed % 3),
                                  .reminder_s = 2};
   }
+  cluster.environment().safeguards = safeguards_for(options);
   if (std::ranges::count(options.workloads, "restores") > 0) cluster.use_outside_providers();
   if (has_bad_disk) cluster.options_of_nodes().check_interval = milliseconds{3000};
   if (has_outage) cluster.options_of_nodes().clocks.outage = std::chrono::hours{1};

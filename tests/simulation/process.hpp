@@ -69,10 +69,10 @@ struct process_environment {
   std::function<const entity_kind*(kind_prefix)> kinds;
   store_options stores;  ///< without directory and disk
   node_hooks hooks;
-  bool has_settings = false;    ///< otherwise the rules see no settings of the market
-  bool has_safeguards = false;  ///< needs `has_settings`
-  bool has_extras = false;      ///< needs `has_settings`
-  std::optional<market::auction_settings> auctions = {};  ///< needs `has_settings`
+  bool has_settings = false;  ///< otherwise the rules see no settings of the market
+  std::optional<market::safeguard_settings> safeguards = {};  ///< needs `has_settings`
+  bool has_extras = false;                                    ///< needs `has_settings`
+  std::optional<market::auction_settings> auctions = {};      ///< needs `has_settings`
   flaky_providers flaky = flaky_providers::by_seed;
   bool has_watchers = false;  ///< otherwise nodes report no channels, and are sent every push
   outside_providers* providers = nullptr;  ///< null: the sandboxes

@@ -219,7 +219,6 @@ simulated_cluster::simulated_cluster(const run_options& options, trace& log,
                                    std::ranges::count(options.workloads, "bundles") > 0 ||
                                    std::ranges::count(options.workloads, "extras") > 0 ||
                                    std::ranges::count(options.workloads, "tricks") > 0,
-                   .has_safeguards = std::ranges::count(options.workloads, "tricks") > 0,
                    .has_extras = std::ranges::count(options.workloads, "extras") > 0,
                    .has_watchers = !options.workloads.empty()},
       turn_random_(options.seed, "world/turns"),

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "gateway/gateway_settings.hpp"
+#include "tests/support/authenticator_app.hpp"
 
 namespace resalehub::testing {
 namespace {
@@ -164,7 +165,8 @@ gateway_fixture::account gateway_fixture::sign_up(const std::string& name) {
                              {.key = fresh_key(),
                               .body = {{"email", name + "@example.com"},
                                        {"password", "a long password"},
-                                       {"display_name", name}}});
+                                       {"display_name", name}},
+                              .address = "192.0.2." + std::to_string(1 + sign_ups_++ / 5)});
   CAPTURE(response.text);
   REQUIRE(response.status == 201);
   return {.id = response.body["user"]["id"],
@@ -173,9 +175,20 @@ gateway_fixture::account gateway_fixture::sign_up(const std::string& name) {
           .email = name + "@example.com"};
 }
 
+void gateway_fixture::add_second_factor(const account& person) {
+  const auto offer = call("POST", "/v1/me/authenticator-key", {.token = person.token});
+  CAPTURE(offer.text);
+  REQUIRE(offer.status == 200);
+  const json body{{"token", offer.body["token"]},
+                  {"code", app_code_at(offer.body["key"].get<std::string>(), clock.at)}};
+  REQUIRE(call("POST", "/v1/me/authenticator", {.token = person.token, .body = body}).status ==
+          201);
+}
+
 gateway_fixture::account gateway_fixture::sign_up_staff(const std::string& name,
                                                         const std::string& role) {
   auto made = sign_up(name);
+  add_second_factor(made);
   const json body{{"roles", json::array({role})}};
   REQUIRE(admin("PUT", "/admin/users/" + made.id + "/roles", {.body = body}).status == 200);
   return made;
@@ -185,7 +198,7 @@ json gateway_fixture::sell(const account& seller, std::int64_t price, std::int64
                            const json& other) {
   REQUIRE(call("POST", "/v1/me/seller", {.token = seller.token}).status == 200);
   json body = {{"title", "A bicycle"},
-               {"description", "It rides."},
+               {"description", "It rides, " + std::to_string(keys_) + "."},
                {"category", "bikes"},
                {"condition", "good"},
                {"price", {{"amount", price}, {"currency", "EUR"}}},

@@ -114,9 +114,12 @@ class gateway_fixture {
   struct account {
     std::string id, token, refresh, email;
   };
+  /// Five people share a network address, because a sixth would need a proof of work.
   account sign_up(const std::string& name);
+  /// Gives the account an authenticator app, which its session has then proved.
+  void add_second_factor(const account& person);
   account sign_up_staff(const std::string& name, const std::string& role);
-  /// Creates and publishes a listing. `other` replaces fields of the request.
+  /// Creates and publishes a listing that repeats no other. `other` replaces fields of the request.
   json sell(const account& seller, std::int64_t price, std::int64_t quantity,
             const json& other = json::object());
   std::string fresh_key() { return "key-" + std::to_string(++keys_); }
@@ -138,6 +141,7 @@ class gateway_fixture {
 
   gateway_options options_;
   int keys_ = 0;
+  int sign_ups_ = 0;
 };
 
 }  // namespace resalehub::testing

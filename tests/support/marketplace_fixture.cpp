@@ -6,6 +6,7 @@
 #include "actors/sandbox/sandbox_payout.hpp"
 #include "actors/sandbox/sandbox_ports.hpp"
 #include "actors/trade/order/order.hpp"
+#include "tests/support/buyer_quota.hpp"
 
 namespace resalehub::testing {
 
@@ -79,7 +80,7 @@ cart_id marketplace_fixture::open_cart(const user_id& buyer) {
 checkout_id marketplace_fixture::start(const user_id& buyer, const std::vector<listing_id>& wanted,
                                        std::optional<cart_id> cart) {
   const checkout_id id{buyer.slot, derive_ulid("checkout", std::to_string(++made_))};
-  checkout::start what{cart, {}};
+  checkout::start what{.cart = cart, .quota = quota_facts_of(buyer)};
   for (const auto& listing : wanted) what.lines.push_back({*quote(listing), 1});
   check(send<checkout::command>(id, buyer, what, "start")->ok(), "a checkout starts");
   return id;
@@ -96,6 +97,7 @@ void marketplace_fixture::receive(const user_id& buyer, const user_id& seller,
                                   const order_id& order) {
   check(send<order::command>(order, seller, order::ship{{"DHL"}})->ok(), "an order is shipped");
   check(send<order::command>(order, buyer, order::confirm_receipt{})->ok(), "and received");
+  check(send<order::command>(order, buyer, order::waive_return{})->ok(), "and kept");
 }
 
 void marketplace_fixture::onboard(const user_id& seller, milliseconds payout_interval) {

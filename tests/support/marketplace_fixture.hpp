@@ -60,6 +60,7 @@ class marketplace_fixture {
   checkout_id start(const user_id& buyer, const std::vector<listing_id>& wanted,
                     std::optional<cart_id> cart = {});
   order_id buy(const user_id& buyer, const listing_id& listing);
+  /// The buyer also gives up the return, so that the earning becomes available.
   void receive(const user_id& buyer, const user_id& seller, const order_id& order);
   void onboard(const user_id& seller, milliseconds payout_interval = milliseconds{1000});
 

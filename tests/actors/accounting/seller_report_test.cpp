@@ -198,16 +198,13 @@ TEST_CASE("a hold ends with the data, the duty, an appeal or the account", "[sel
       .then(payouts_released{}, requested{noon + days{80}});
 }
 
-TEST_CASE("old data must be confirmed, and only the safeguards hold payouts for that",
-          "[seller_report]") {
+TEST_CASE("old data must be confirmed, or else the payouts are held", "[seller_report]") {
   auto recent = given_record{self}.after(ann, provide{individual()});
   CHECK(recent.after(her_balance, rating(1, true, true, 2028)).state().phase == phase::provided);
   auto g = outdated_record();
-  for (const auto day : {1120, 1140, 1160}) g.at(noon + days{day}).after(self, proceed{});
+  for (const auto day : {1120, 1140}) g.at(noon + days{day}).after(self, proceed{});
   CHECK(g.state().phase == phase::requested);
-  auto document = market::default_settings();
-  document.safeguards = market::safeguard_settings{.on = true};
-  CHECK(g.in_market(document).after(self, proceed{}).state().phase == phase::held);
+  CHECK(g.at(noon + days{1160}).after(self, proceed{}).state().phase == phase::held);
   CHECK(hold_sent_by(g.when(ann, provide{individual()})) == false);
   g.after(ann, provide{individual()}).after(her_balance, rating(2, true, true, 2031));
   CHECK(g.state().phase == phase::provided);

@@ -16,16 +16,16 @@ const auto bob = nth<user_id>(2);
 const auto lamp = nth<listing_id>(1);
 const auto vase = nth<listing_id>(2);
 
-bidder_case admitted_to_lamp(bool has_safeguards = true) {
+bidder_case admitted_to_lamp(std::int64_t unpaid_pieces = 1) {
   auto document = market::default_settings();
-  document.safeguards = market::safeguard_settings{.on = has_safeguards, .unpaid_pieces = 1};
+  document.safeguards = market::safeguard_settings{.unpaid_pieces = unpaid_pieces};
   return bidder_case{derive_id(bob)}.in_market(document).after(bob, admit{lamp});
 }
 
 }  // namespace
 
 TEST_CASE("the safeguards limit a person's open bids", "[auctions]") {
-  admitted_to_lamp(false).when(bob, admit{vase}).then_a<entry_set>();
+  admitted_to_lamp(2).when(bob, admit{vase}).then_a<entry_set>();
   auto one = admitted_to_lamp();
   one.when(nth<user_id>(3), admit{vase}).refused(code::not_found);
   one.when(bob, admit{vase}).refused(code::too_much_reserved);

@@ -120,15 +120,12 @@ TEST_CASE("a piece weighs what its category suggests, unless its seller has said
   CHECK(ways_of({agreed}, "DE") == "standard 490 in small");
 }
 
-TEST_CASE("with the safeguards, known weights beyond every size get no parcel") {
-  auto guarded = market::default_settings();
-  guarded.safeguards = market::safeguard_settings{.on = true};
+TEST_CASE("known weights beyond every size get no parcel") {
   auto clothes = sized("medium", {}, 25);
   clothes.category = "clothing.women";  // inherits 800 g
-  CHECK(ways_of({clothes, sized("large", {}, 9)}, "DE", guarded) == "standard 1490 in large");
+  CHECK(ways_of({clothes, sized("large", {}, 9)}, "DE") == "standard 1490 in large");
   clothes.quantity = 26;
-  CHECK(ways_of({clothes}, "DE", guarded).empty());
-  CHECK(ways_of({clothes}, "DE") == "standard 1490 in large");
+  CHECK(ways_of({clothes}, "DE").empty());
 }
 
 TEST_CASE("the weight of a category proposes the lightest size that carries it") {

@@ -46,6 +46,7 @@
 #include "actors/trade/departure.hpp"
 #include "actors/trade/offer/offer.hpp"
 #include "actors/trade/order/order.hpp"
+#include "tests/support/buyer_quota.hpp"
 #include "tests/support/marketplace_fixture.hpp"
 #include "tests/support/sample_review.hpp"
 
@@ -266,7 +267,8 @@ class random_marketplace {
     const auto facts = market_.quote(listing);
     if (!facts) return;
     const checkout_id id{who.slot, derive_ulid("c", std::to_string(++keys_))};
-    send<checkout::command>(id, who, checkout::start{{}, {{*facts, 1}}});
+    send<checkout::command>(id, who,
+                            checkout::start{.lines = {{*facts, 1}}, .quota = quota_facts_of(who)});
     static const std::vector<std::string> methods{"pm_card_visa", "pm_card_visa_chargeDeclined",
                                                   "pm_sandbox_timeout",
                                                   "pm_sandbox_webhooks_thrice"};
@@ -445,8 +447,11 @@ class random_marketplace {
     send<offer::command>(agreed, buyer,
                          offer::make{{facts.unit_price}, facts, {hold_for, hold_for}});
     send<offer::command>(agreed, seller, offer::accept{});
-    send<checkout::command>(
-        id, buyer, checkout::start{.lines = {{facts, 1}}, .offer = agreed, .coupons = {terms}});
+    send<checkout::command>(id, buyer,
+                            checkout::start{.lines = {{facts, 1}},
+                                            .offer = agreed,
+                                            .coupons = {terms},
+                                            .quota = quota_facts_of(buyer)});
     send<checkout::command>(id, buyer, checkout::complete{"pm_card_visa", hold_for});
   }
   void open_room(const user_id& who) {

@@ -6,6 +6,7 @@
 
 #include "actors/trade/order/order.hpp"
 #include "tests/actors/market/fee_samples.hpp"
+#include "tests/support/buyer_quota.hpp"
 #include "tests/support/marketplace_fixture.hpp"
 
 namespace resalehub::testing {
@@ -124,7 +125,8 @@ TEST_CASE("a purchase in one request stays within its budget of work") {
   const auto buy = [&] {
     const auto key = std::to_string(++purchases);
     const checkout::start start{.lines = {{*market.quote(bicycle), 1}},
-                                .complete = checkout::completion{"pm_card_visa", hold_for}};
+                                .complete = checkout::completion{"pm_card_visa", hold_for},
+                                .quota = quota_facts_of(buyer)};
     const checkout_id id{buyer.slot, derive_ulid("checkout", key)};
     REQUIRE(market.send<checkout::command>(id, buyer, start, key)->ok());
   };

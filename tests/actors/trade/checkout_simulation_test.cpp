@@ -9,6 +9,7 @@
 #include "actors/trade/checkout/checkout.hpp"
 #include "actors/trade/order/order.hpp"
 #include "base/encoding/message_pack.hpp"
+#include "tests/support/buyer_quota.hpp"
 #include "tests/support/entity_simulator.hpp"
 #include "tests/support/given.hpp"
 
@@ -67,7 +68,7 @@ class shop {
   }
 
   void begin_checkout(std::size_t buyer) {
-    checkout::start c;
+    checkout::start c{.quota = quota_facts_of(buyers[buyer])};
     for (const auto& id : listings)
       if (world.draw(2) == 0) c.lines.push_back({quote_of(world, id), 1});
     if (c.lines.empty()) c.lines.push_back({quote_of(world, listings[0]), 1});
@@ -257,10 +258,10 @@ TEST_CASE("only one of many buyers gets the last item") {
       const auto buyer = nth<user_id>(static_cast<std::uint8_t>(100 + i));
       const auto id = nth<checkout_id>(static_cast<std::uint8_t>(i + 1));
       s.checkouts.push_back({id, buyer});
-      s.asks.push_back(
-          s.world.ask(id, buyer,
-                      packed_as<checkout::command>(
-                          checkout::start{{}, {{quote_of(s.world, s.listings[0]), 1}}})));
+      s.asks.push_back(s.world.ask(id, buyer,
+                                   packed_as<checkout::command>(checkout::start{
+                                       .lines = {{quote_of(s.world, s.listings[0]), 1}},
+                                       .quota = quota_facts_of(buyer)})));
     }
     s.world.run();
     std::vector<std::size_t> purchases;

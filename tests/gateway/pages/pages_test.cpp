@@ -189,7 +189,7 @@ TEST_CASE("a small sitemap is always current, and a large one is kept for a whil
   CHECK(!contains(api.call("GET", path, as_browser).text, "other.test"));
 }
 
-TEST_CASE("the safeguards limit how often a client gets the feed, and which sitemaps exist") {
+TEST_CASE("a client gets the feed only so often, and only the listed sitemaps exist") {
   gateway_fixture api;
   api.sell(api.sign_up("anna"), 4500, 1);
   const auto count_feeds = [&] {
@@ -197,12 +197,6 @@ TEST_CASE("the safeguards limit how often a client gets the feed, and which site
     while (count < 70 && api.call("GET", "/feeds/google.xml").status == 200) ++count;
     return count;
   };
-  CHECK(count_feeds() == 70);
-  CHECK(api.call("GET", "/sitemaps/listings-1-2.xml").status == 200);
-
-  auto document = market::default_settings();
-  document.safeguards = market::safeguard_settings{.on = true};
-  api.settings.install(document, 1);
   CHECK(count_feeds() == 60);
   CHECK(api.call("GET", "/feeds/google.xml").code() == "rate_limited");
   CHECK(api.call("GET", "/feeds/google.xml", {.address = "192.0.2.2"}).status == 200);

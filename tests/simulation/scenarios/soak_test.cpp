@@ -16,6 +16,7 @@
 #include "actors/trade/order/order.hpp"
 #include "base/encoding/json.hpp"
 #include "tests/simulation/kit/test_cluster.hpp"
+#include "tests/support/buyer_quota.hpp"
 #include "tests/support/market_facts.hpp"
 
 namespace resalehub::simulation {
@@ -136,7 +137,8 @@ class soaked_market {
     const checkout_id id{buyer.slot, item.listing_id.unique};
     execute(id, buyer,
             checkout::start{.lines = {{item, 1}},
-                            .terms = {.commission_bp = 1000, .return_ms = 7 * 24h}});
+                            .terms = {.commission_bp = 1000, .return_ms = 7 * 24h},
+                            .quota = quota_facts_of(buyer, trust_level::regular)});
     execute(id, buyer, checkout::reserve{15min});
     if (listings_ % 7 == 0) return;
     const auto paid = execute(id, buyer, checkout::complete{"pm_card_visa", 15min});

@@ -14,12 +14,7 @@ using nlohmann::json;
 struct guarded_shop : small_shop {
   guarded_shop(test_market& of, int unpaid_pieces) : small_shop(of) {
     for (auto& id : stock) id = sell({{"quantity", 10}});
-    auto settings = admin.get("/admin/market").body;
-    settings["safeguards"] = {{"on", true},
-                              {"unpaid_pieces", unpaid_pieces},
-                              {"forms_per_hour", 1000},
-                              {"staff_second_factor", false}};
-    admin.put("/admin/market", settings);
+    set_safeguards(of, {{"unpaid_pieces", unpaid_pieces}});
   }
 
   std::string check_out_one(std::size_t number = 0) {

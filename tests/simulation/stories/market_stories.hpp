@@ -8,10 +8,6 @@ namespace resalehub::simulation {
 /// Returns the value of an environment variable.
 std::string variable_or(const char* name, const char* otherwise);
 
-/// Turns the safeguards on, in which `other` replaces fields. Staff need no second factor, and
-/// sign-ups no proof of work.
-void set_safeguards(test_market& market, const nlohmann::json& other = nlohmann::json::object());
-
 /// A seller with a listing of two pieces at 40 euros, and a buyer.
 struct small_shop {
   explicit small_shop(test_market& market);
@@ -32,6 +28,7 @@ struct small_shop {
   market_client seller = market.sign_up("seller");
   market_client buyer = market.sign_up("buyer");
   std::string listing;
+  int listings_made = 0;  ///< numbers the descriptions, because a repeated listing is held
 };
 
 struct market_story {

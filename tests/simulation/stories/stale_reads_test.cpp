@@ -62,8 +62,7 @@ TEST_CASE("a buyer sees nothing that only a deposed leader believes") {
     asked = depose_leader(market, s.listing, [&] { ask(s.seller, post, listing + "/resume"); });
     add().expect("/lines/0/quantity", 1);
   }
-  SECTION("not a checkout at an old price, with the safeguards") {
-    set_safeguards(market);
+  SECTION("not a checkout at an old price") {
     asked = depose_leader(market, s.listing, [&] {
       ask(s.seller, patch, listing, {{"price", euro_cents(5000)}});
     });

@@ -11,6 +11,7 @@
 #include "base/encoding/json.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
+#include "tests/support/buyer_quota.hpp"
 
 namespace resalehub::simulation {
 namespace {
@@ -92,7 +93,9 @@ class bargain_workload final : public client_workload {
     if (!orders_[who].empty() && random_.chance(100'000) && !std::exchange(has_banned_, true))
       return ban(who, client);
     std::deque<resalehub::request_envelope> requests;
-    checkout::start wanted{.lines = {{quote_, 1}}, .email_key = to_text(who)};
+    checkout::start wanted{.lines = {{quote_, 1}},
+                           .email_key = to_text(who),
+                           .quota = quota_facts_of(who)};
     if (random_.chance(700'000)) wanted.coupons = {terms_};
     if (random_.chance(500'000)) {
       auto& id = latest_offers_[who];

@@ -25,6 +25,7 @@
 #include "tests/simulation/workloads/deals/parcel_labels.hpp"
 #include "tests/simulation/workloads/deals/withdrawal_checks.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
+#include "tests/support/buyer_quota.hpp"
 #include "tests/support/market_facts.hpp"
 
 namespace resalehub::simulation {
@@ -145,6 +146,7 @@ class history_workload final : public client_workload {
                                      .return_ms = some_seconds(),
                                      .hold_ms = milliseconds{random_.below(2) * 500},
                                      .holds_until_completed = one_in(2)}};
+    wanted.quota = quota_facts_of(buyer, trust_level::regular);
     if (one_in(3)) wanted.terms.first_sales = balance::first_sales_hold{2, some_seconds()};
     for (const auto& quote : quotes_[random_.one_of(currencies_)])
       if (wanted.lines.empty() || one_in(2)) wanted.lines.push_back({quote, random_.between(1, 3)});
@@ -435,8 +437,14 @@ class history_workload final : public client_workload {
       if (sale.is_undone) return sale.returned + order::withheld_postage(s) == sale.paid.amount;
       return s.phase == order::phase::completed || s.phase == order::phase::closed;
     } else if (balance_id::has_same_kind(id)) {
-      for (const auto& one : state_in<balance::state>(entity).currencies)
-        if (one.sums.available > 0) return false;
+      const auto s = state_in<balance::state>(entity);
+      if (std::ranges::any_of(s.currencies,
+                              [](const auto& one) { return one.sums.available > 0; })) {
+        // New bank details hold the payouts for a day.
+        if (const auto now = cluster_.now_at(1); s.held_until > now)
+          advance_clocks(s.held_until - now);
+        return false;
+      }
     } else if (!checkout_id::has_same_kind(id) && !charge_id::has_same_kind(id) &&
                !shipment_id::has_same_kind(id) && !sandbox_carrier::parcel_id::has_same_kind(id)) {
       return true;

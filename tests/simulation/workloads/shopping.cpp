@@ -7,6 +7,7 @@
 #include "actors/money/payment.hpp"
 #include "actors/trade/cart.hpp"
 #include "base/encoding/json.hpp"
+#include "tests/support/buyer_quota.hpp"
 
 namespace resalehub::simulation {
 namespace {
@@ -14,6 +15,11 @@ namespace {
 constexpr std::int64_t price_minor_max = 10'000;
 /// For requests that wait for other entities.
 constexpr retry_policy checkout_retries{.timeout_ms = 20'000};
+
+/// Every third buyer is a newcomer, who can reach the limit of unpaid pieces.
+trust_level trust_of_client(std::uint32_t client) {
+  return client % 3 == 2 ? trust_level::newcomer : trust_level::regular;
+}
 
 }  // namespace
 
@@ -229,7 +235,10 @@ void shopping::start(const shopper& who) {
   const checkout_id id{who->buyer.slot, derive_ulid("checkout", key)};
   purchases_.push_back({.buyer = who->buyer, .id = id, .seen = {}, .complete = {}, .last = {}});
   if (at_once_.below(100) < plan_.at_once_percent) return buy_at_once(who, key);
-  const checkout::start wanted{.cart = who->cart, .lines = who->lines, .terms = patient_terms()};
+  const checkout::start wanted{.cart = who->cart,
+                               .lines = who->lines,
+                               .terms = patient_terms(),
+                               .quota = quota_facts_of(who->buyer, trust_of_client(who->client))};
   send(command_of<checkout::command>(id, who->buyer, wanted, key),
        [this, who](const client_response& response) {
          record_response(who->number, response);
@@ -254,6 +263,7 @@ void shopping::buy_at_once(const shopper& who, const std::string& key) {
                                                           .reservation_ms = who->hold,
                                                           .expected_total = total}};
   wanted.terms = patient_terms();
+  wanted.quota = quota_facts_of(who->buyer, trust_of_client(who->client));
   send(
       command_of<checkout::command>(purchases_[who->number].id, who->buyer, wanted, key),
       [this, who, has_seen_other_total](const client_response& response) {
@@ -272,7 +282,10 @@ void shopping::record_purchase_at_once(const shopper& who, const client_response
   auto& one = purchases_[who->number];
   if (!*response) {
     const meta_entry named{"checkout_id", to_text(one.id)};
-    one.started = std::ranges::count(response->problem().meta, named) == 1;
+    // This refusal names the checkout that is being paid instead.
+    const meta_entry yields{"reason", std::string{"other_checkout"}};
+    const auto& meta = response->problem().meta;
+    one.started = std::ranges::count(meta, named) == 1 || std::ranges::count(meta, yields) == 1;
     one.refused = !one.started;
     return;
   }
@@ -403,10 +416,10 @@ void shopping::clear_cart(const shopper& who) {
 namespace {
 
 /// The errors with which a purchase may end.
-constexpr std::array purchase_refusals{code::payment_declined,    code::payment_action_required,
-                                       code::insufficient_stock,  code::price_changed,
-                                       code::reservation_expired, code::invalid_transition,
-                                       code::checkout_completed,  code::payment_pending};
+constexpr std::array purchase_refusals{
+    code::payment_declined,   code::payment_action_required, code::insufficient_stock,
+    code::price_changed,      code::reservation_expired,     code::invalid_transition,
+    code::checkout_completed, code::payment_pending,         code::too_much_reserved};
 
 bool is_expected_refusal(code why) {
   return std::find(purchase_refusals.begin(), purchase_refusals.end(), why) !=

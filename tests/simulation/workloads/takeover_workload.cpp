@@ -7,6 +7,7 @@
 #include "base/encoding/json.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
+#include "tests/support/buyer_quota.hpp"
 
 namespace resalehub::simulation {
 namespace {
@@ -98,7 +99,8 @@ class takeover_workload final : public client_workload {
     const auto key = fresh_key();
     const checkout_id id{buyer.slot, derive_ulid("takeover checkout", key)};
     checkouts_.emplace_back(buyer, id);
-    send(command_of<checkout::command>(id, buyer, checkout::start{{}, {{quote, 1}}}, key),
+    const checkout::start wanted{.lines = {{quote, 1}}, .quota = quota_facts_of(buyer)};
+    send(command_of<checkout::command>(id, buyer, wanted, key),
          [this, client, id](const client_response& response) {
            if (can_go_on(response)) reserve(client, id);
          });

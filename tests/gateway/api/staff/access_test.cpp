@@ -134,6 +134,7 @@ TEST_CASE_METHOD(staff_fixture, "a role counts at once, and staff cannot lock ou
               {.token = ada.token, .body = {{"roles", roles}}})
         .status;
   };
+  api.add_second_factor(bob);
   CHECK(set_roles(bob.id, json::array({"moderator"})) == 200);
   CHECK(get_as(bob.token, "/v1/admin/users?email=Anna@example.com").body["data"][0]["id"] ==
         anna.id);

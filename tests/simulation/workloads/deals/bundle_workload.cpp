@@ -14,6 +14,7 @@
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/deals/parcel_labels.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
+#include "tests/support/buyer_quota.hpp"
 
 namespace resalehub::simulation {
 namespace {
@@ -176,6 +177,7 @@ class bundle_workload final : public client_workload {
                                 .postal_code = "24103",
                                 .city = "K",
                                 .country = random_.one_of(countries)};
+    purchase.quota = quota_facts_of(buyer, trust_level::regular);
     purchase.delivery = checkout::update_body{.address = address};
     purchase.complete = checkout::completion{
         random_.chance(300'000) ? "pm_card_visa_chargeDeclined" : "pm_card_visa", some_seconds()};

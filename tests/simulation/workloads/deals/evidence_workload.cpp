@@ -16,6 +16,7 @@
 #include "actors/trade/order/order.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
+#include "tests/support/buyer_quota.hpp"
 
 namespace resalehub::simulation {
 namespace {
@@ -91,7 +92,9 @@ class evidence_workload final : public client_workload {
          [&one](const std::string& reply) { one.quote = *decode_packed<listing::quote>(reply); }});
     const auto id = new_id_of<checkout_id>(one.buyer);
     one.steps.push_back({[this, &one, id] {
-      return request_of(id, one.buyer, checkout::start{.lines = {{one.quote, 1}}});
+      return request_of(
+          id, one.buyer,
+          checkout::start{.lines = {{one.quote, 1}}, .quota = quota_facts_of(one.buyer)});
     }});
     plan(one, id, one.buyer, checkout::complete{"pm_card_visa", long_time});
     one.steps.back().note = [&one](const std::string& reply) {

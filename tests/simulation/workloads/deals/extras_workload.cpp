@@ -3,6 +3,7 @@
 // that the market keeps money only for a benefit that is in place, that no benefit outlives its
 // money, and that `verify` finds the books right.
 
+#include "actors/accounts/quota_purchases.hpp"
 #include "actors/catalog/listing/listing.hpp"
 #include "actors/extras/allowance.hpp"
 #include "actors/extras/extra.hpp"
@@ -57,7 +58,9 @@ class extras_workload final : public client_workload {
     if (wanted.kind != pass) wanted.listing_id = random_.one_of(listings_);
     if (wanted.kind == pass || wanted.kind == featured) wanted.days = 90;
     extra::buy command{{wanted, cost_}, "pm_sandbox_" + random_.one_of(cards)};
-    if (random_.below(2) == 0) command.limits = extra::decline_limits{1, 5};
+    command.limits = extra::decline_limits{.network = 1,
+                                           .per_day = random_.below(2) == 0 ? 5 : 0,
+                                           .debits_max = quota::newcomer_debits_max};
     if (random_.below(10) == 0) command = {{wanted, cost_}};  // the seller has no earnings
     return step(purchases_.emplace_back(seller_.slot, derive_ulid(fresh_key())), seller_, command);
   }

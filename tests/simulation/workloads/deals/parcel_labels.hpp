@@ -18,8 +18,8 @@ namespace resalehub::simulation {
 /// Returns the table that the nodes of a simulation with settings start with.
 market::delivery_table simulated_delivery_table();
 /// The credit pays for one large label, so that a short run reaches its limit.
-inline market::safeguard_settings simulated_safeguards() {
-  return {.on = true, .credit = 2000, .coupon_budget = 1500};
+inline market::safeguard_settings safeguards_of_tricks() {
+  return {.credit = 2000, .coupon_budget = 1500};
 }
 
 class parcel_labels {

@@ -1,4 +1,4 @@
-// The workload "tricks": a buyer and a seller work together against a market with the safeguards.
+// The workload "tricks": a buyer and a seller work together against the market.
 // They advertise and buy cheap and dear items with offers, labels, bundle discounts and the
 // market's coupon, and then take any action that an order or a dispute allows. Each seed gives the
 // actions its own weights, and in half of the seeds the two always make the same kind of deal. So
@@ -24,6 +24,7 @@
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/deals/parcel_labels.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
+#include "tests/support/buyer_quota.hpp"
 
 namespace resalehub::simulation {
 namespace {
@@ -141,6 +142,7 @@ class trick_workload final : public client_workload {
       wanted.coupons.push_back(coupon_);
     wanted.delivery = checkout::update_body{.address = address_};
     wanted.sells_labels = true;
+    wanted.quota = quota_facts_of(buyer_, trust_level::regular);
     wanted.complete = checkout::completion{"pm_card_visa", std::chrono::seconds{20}};
     const auto steps = decide("offer", 5) == 0 ? agree_on_offer(wanted) : script{};
     play(steps, [=, this] { check_out(client, wanted); });
@@ -398,7 +400,7 @@ class trick_workload final : public client_workload {
                    : 0;
     }
     if (reserved != 0) return "the balances and the orders disagree about the reserved credit";
-    const auto guards = simulated_safeguards();
+    const auto guards = safeguards_of_tricks();
     const auto limit = 2 * guards.credit.value + (has_coupon_ ? guards.coupon_budget.value : 0);
     if (gain > limit)
       report_violation("tricks", "a buyer and a seller have gained " + std::to_string(gain) +

@@ -16,6 +16,7 @@
 #include "cluster/placement/controller.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
+#include "tests/support/buyer_quota.hpp"
 #include "tests/support/market_facts.hpp"
 
 namespace resalehub::simulation {
@@ -123,7 +124,8 @@ class invoice_workload final : public client_workload {
     const checkout::start wanted{
         .lines = {{quote, 1}},
         .terms = {.commission_bp = random_.below(8) == 0 ? 10'000 : random_.between(1, 2000),
-                  .ship_ms = std::chrono::days{4000}}};
+                  .ship_ms = std::chrono::days{4000}},
+        .quota = quota_facts_of(buyer_, trust_level::regular)};
     const auto pay = step(id, buyer_, checkout::complete{"pm_card_visa", milliseconds{10'000}});
     send(step(id, buyer_, wanted), [=, this](const client_response&) {
       send(pay, [=, this](const client_response& paid) {

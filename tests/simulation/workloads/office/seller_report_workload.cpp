@@ -17,6 +17,7 @@
 #include "base/encoding/json.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
+#include "tests/support/buyer_quota.hpp"
 #include "tests/support/market_facts.hpp"
 
 namespace resalehub::simulation {
@@ -121,7 +122,8 @@ class seller_report_workload final : public client_workload {
     const checkout::start wanted{
         .lines = {{quote, 1}},
         .terms = {.commission_bp = random_.between(0, 1500)},
-        .complete = checkout::completion{"pm_card_visa", milliseconds{9000}}};
+        .complete = checkout::completion{"pm_card_visa", milliseconds{9000}},
+        .quota = quota_facts_of(buyer)};
     send(step(checkout_id{buyer.slot, derive_ulid(fresh_key())}, buyer, wanted),
          [=, this](const client_response& response) {
            script steps;

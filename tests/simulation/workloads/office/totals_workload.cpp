@@ -16,6 +16,7 @@
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/register_entity.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
+#include "tests/support/buyer_quota.hpp"
 #include "tests/support/market_facts.hpp"
 
 namespace resalehub::simulation {
@@ -115,6 +116,7 @@ class totals_workload final : public client_workload {
     const checkout_id id{buyer.slot, derive_ulid(name)};
     checkout::start wanted{.terms = {.commission_bp = random_.between(0, 2000)}};
     wanted.lines.push_back({quote, 1});
+    wanted.quota = quota_facts_of(buyer);
     ++attempted_;
     play({step(id, buyer, wanted),
           step(id, buyer, checkout::complete{"pm_card_visa", milliseconds{20'000}})},

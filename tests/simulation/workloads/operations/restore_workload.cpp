@@ -19,6 +19,7 @@
 #include "tests/simulation/outside_providers.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
+#include "tests/support/buyer_quota.hpp"
 #include "tests/support/market_facts.hpp"
 
 namespace resalehub::simulation {
@@ -135,7 +136,7 @@ class restore_workload final : public client_workload {
       if (wanted.lines.empty() || random_.below(2) == 0)
         wanted.lines.push_back({quote, random_.between(1, 3)});
     wanted.delivery = {.address = address_};
-    if (random_.below(2) == 0) wanted.terms.safeguards.emplace();
+    wanted.quota = quota_facts_of(buyer, trust_level::regular);
     wanted.sells_labels = true;
     play({step(id, buyer, wanted)}, [=, this] {
       send(step(id, buyer, checkout::complete{"pm_card_visa", milliseconds{20'000}}),
