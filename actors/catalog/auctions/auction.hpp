@@ -58,7 +58,7 @@ struct end_body {
   end_reason reason;  //!< Why you end the auction early. The bidders get this reason.
 };
 struct next_offer_body {
-  //! From `next_price` up to the bidder's maximum, which is the default.
+  //! From the auction's `price` up to the bidder's maximum, which is the default.
   since_format<9, resalehub::price> price = {};
 };
 RESALEHUB_DESCRIBE(maximum_body, maximum)
@@ -336,7 +336,7 @@ struct view {
   std::optional<resalehub::offer_id> offer_id = {};
   //! Includes the hidden reserve. Null for everybody but the seller.
   std::optional<terms_body> terms = {};
-  //! The lowest price of `offer_to_next`. Null unless you have that action.
+  //! The default price of `offer_to_next`: the bidder's maximum. Null unless you have that action.
   std::optional<money> next_price = {};
   //! For bidders, any of `place_bid`, `buy_now` and `lower_maximum`. For the seller, any of
   //! `plan_auction`, `drop_auction`, `end_auction` and `offer_to_next`.

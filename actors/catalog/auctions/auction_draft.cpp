@@ -239,7 +239,8 @@ view auction_draft::view_for_caller() const {
   if (a.winner && (is_seller || ctx.caller == a.winner->buyer)) out.offer_id = a.winner->offer;
   if (a.winner && out.offer_id && a.winner->is_second_chance) out.is_second_chance = true;
   if (is_seller) out.terms = a.terms;
-  if (std::ranges::count(out.allowed_actions, action<offer_to_next>) > 0) out.next_price = current;
+  if (std::ranges::count(out.allowed_actions, action<offer_to_next>) > 0)
+    out.next_price = as_money(a, a.bids.front().maximum);
   return out;
 }
 

@@ -194,7 +194,7 @@ result<listing_decision> handle(const listing::state& s, const offer_to_next& c,
     return problem{code::currency_mismatch, "an offer has the currency of its listing"};
   if (asked.amount < d.a.price || asked.amount > next.maximum)
     return invalid_field("/price", code::out_of_range,
-                         "must be from next_price to the bidder's maximum");
+                         "must be from the auction's price to next_price");
   drop_held_edit(d);
   winning_offer offered{.buyer = next.bidder};
   if (c.price) offered.has_chosen_price = true;

@@ -174,9 +174,10 @@ api_resource auction_routes() {
            .scope = "offers"},
           {.at = {post, "/v1/listings/{id}/auction/offer-to-next"},
            .summary = "Offers an unpaid or unsold item to the highest remaining bidder.",
-           .description = "The price is that bidder's maximum, unless you send a lower `price`. "
-                          "The lowest is `next_price`: as if the people who have not paid had "
-                          "never bid. Either can be below the reserve. The bidder need not buy.",
+           .description =
+               "The price is that bidder's maximum, unless you send a lower `price`. "
+               "The lowest is the auction's `price`: as if the people who have not paid "
+               "had never bid. Either can be below the reserve. The bidder need not buy.",
            .handler = with_optional_body<offer_to_next_bidder>,
            .responses = {json_response_spec<auctions::view>()},
            .problems = {code::invalid_transition, code::currency_mismatch},

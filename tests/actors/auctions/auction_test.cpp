@@ -89,7 +89,7 @@ TEST_CASE("a maximum that reaches the reserve lifts the price to it", "[auctions
   auto one = running({.reserve = in_euros(17'777)}).after(bob, bid_of(15'000));
   CHECK(to_json(seen_by(bob, one)).find("17777") == std::string::npos);
   CHECK(seen_by(seller, ended(one)).status == stage::unsold);
-  CHECK(seen_by(seller, ended(one)).next_price == hundred);
+  CHECK(seen_by(seller, ended(one)).next_price.value().amount == 15'000);
   CHECK(seen_by(bob, one.after(bob, bid_of(30'000))).price.amount == 17'777);
   CHECK(seen_by(bob, ended(one)).status == stage::won);
 }

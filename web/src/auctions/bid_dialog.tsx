@@ -9,7 +9,6 @@ import { api, bodyOf, Problem } from '../api/client';
 import type { Listing } from '../api/types';
 import { ListingDelivery } from '../catalog/listing_delivery';
 import { useHomeCountry } from '../market/home_country';
-import { useStorefront } from '../market/storefront';
 import { formatMoney, type Money, moneyForField, parseMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { ignoreRepeatedClick } from '../trade/buy_at_once';

@@ -13,7 +13,7 @@ export const secretHeaders = (secret: string) => ({ 'Link-Secret': secret });
 export function useSecretLink() {
   const { id = '' } = useParams();
   const secret = useLocation().hash.slice(1);
-  return { id, secret, request: { params: { path: { id } }, headers: secretHeaders(secret) } };
+  return { id, secret, request: { params: { path: { id }, header: secretHeaders(secret) } } };
 }
 
 /** Like `Load`, but offers a way on if the link has expired. */

@@ -64,8 +64,7 @@ export function TicketThread({ ticket, isStaff, secret, pageLink }: ThreadProps)
     if (secret)
       await bodyOf(
         api.POST('/v1/visitor/tickets/{id}/messages', {
-          params: { path, header },
-          headers: secretHeaders(secret),
+          params: { path, header: { ...header, ...secretHeaders(secret) } },
           body,
         }),
       );

@@ -6,7 +6,6 @@ import { api, bodyOf } from '../api/client';
 import { reload, useMe } from '../api/queries';
 import { findHeldWords } from '../api/text_checks';
 import type { Case } from '../api/types';
-import { useStorefront } from '../market/storefront';
 import { textOf, useTexts } from '../texts/language';
 import { useAction } from './action';
 import { Button } from './button';
