@@ -1,8 +1,17 @@
 """Runs `resalehub backup` against one location."""
 
+from harness.client import Client
+from harness.codes import PASSWORD
 from harness.node import Node, free_port, run_program
 
 SECRET = "a secret of more than 32 characters"
+
+
+def signed_in(restored, person):
+    """Returns a client with a new session of the person, because a restore ends the old ones."""
+    api, login = Client(restored.http), {"email": person.email, "password": PASSWORD}
+    api.token = api.post("/v1/auth/login", login).expect(200)["access_token"]
+    return api
 
 
 class Backups:

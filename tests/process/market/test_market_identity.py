@@ -7,7 +7,7 @@ import shutil
 import pytest
 
 from harness import books
-from harness.backups import SECRET, Backups
+from harness.backups import SECRET, Backups, signed_in
 from harness.client import Client
 from harness.fake_stripe import FakeStripe
 from harness.invoices import INVOICES
@@ -62,7 +62,7 @@ def test_an_empty_node_does_not_delete_the_backups_of_the_lost_one(start_node, t
     node.options |= backups.options
     assert "belongs to the market" in run_with_options(node, "doctor")[1]
     with backups.restore() as restored:
-        Client(restored.http, seller.api.token).get("/v1/me").expect(200)
+        signed_in(restored, seller).get("/v1/me").expect(200)
         assert f"belongs to the market {market_id(restored)}" in error
         assert "market_created" not in restored.log_text()
 

@@ -11,7 +11,7 @@ import time
 import pytest
 
 from harness import books
-from harness.backups import SECRET, Backups
+from harness.backups import SECRET, Backups, signed_in
 from harness.client import Client
 from harness.cluster import Cluster
 from harness.namespaces import Namespace, namespace_error
@@ -37,7 +37,7 @@ def test_a_backup_under_load_restores_its_moment_into_a_smaller_cluster(backups,
         while not stopped.is_set():
             begun = time.time()
             [order] = buyer.buy(listing)["order_ids"]
-            purchases.append((begun, time.time(), order, buyer.api.token))
+            purchases.append((begun, time.time(), order))
 
     def wait_for_purchases():
         wanted = len(purchases) + 12
@@ -61,12 +61,10 @@ def test_a_backup_under_load_restores_its_moment_into_a_smaller_cluster(backups,
         second = start_node({"node.name": "n2", "join": f"127.0.0.1:{first.options['links.port']}"})
         books.verify(second.admin)
         assert len(Client(second.admin).get("/admin/nodes").json) == 2
-        for begun, ended, order, token in purchases:
-            response = Client(second.http, token).get(f"/v1/orders/{order}")
-            if ended < cut:
-                response.expect(200)
-            elif begun > cut:
-                response.expect(401, 404)  # 401: the buyer signed up later, too
+        support = Market(second.http, second.admin).staff("support")
+        for begun, ended, order in purchases:
+            if ended < cut or begun > cut:
+                support.api.get(f"/v1/admin/orders/{order}").expect(200 if ended < cut else 404)
         market = Market(second.http, second.admin)
         market.person().buy(market.seller().sell())
         books.verify_if_traded([second])
@@ -121,7 +119,7 @@ def test_a_damaged_backup_blocks_neither_older_nor_later_ones(backups, node, buy
         file.write_bytes(b"damaged")
     backups.run("restore", "--data-dir", tmp_path / "new", status=1)
     with backups.restore("--at", moment) as restored:
-        Client(restored.http, buyer.api.token).get("/v1/me").expect(200)
+        signed_in(restored, buyer).get("/v1/me").expect(200)
     backups.create(node, "--keep", 1)
     backups.run("verify")
 
@@ -155,7 +153,7 @@ def test_a_restore_fills_a_mount_point(backups, node, buyer):
                    env=clean_environment(backups.variables()), check=True)
     restored.data = namespace.path(restored.data)
     with restored:
-        Client(restored.http, buyer.api.token).get("/v1/me").expect(200)
+        signed_in(restored, buyer).get("/v1/me").expect(200)
     namespace.close()
 
 
@@ -184,7 +182,7 @@ def test_a_bucket_stores_backups(node, buyer):
     backups.create(node, "--keep", 1, "--full")
     assert "shop/catalog" in first and first - bucket.sizes().keys()
     with backups.restore() as restored:
-        assert Client(restored.http, buyer.api.token).get("/v1/me").expect(200)["id"] == buyer.id
+        assert signed_in(restored, buyer).get("/v1/me").expect(200)["id"] == buyer.id
     bucket.close()
 
 
@@ -201,7 +199,7 @@ def test_a_small_change_makes_a_small_backup(backups, start_node):
     [order] = buyer.buy(listings[1])["order_ids"]
     assert backups.create(node)[2] < size / 20
     with backups.restore() as restored:
-        Client(restored.http, buyer.api.token).get(f"/v1/orders/{order}").expect(200)
+        signed_in(restored, buyer).get(f"/v1/orders/{order}").expect(200)
         books.verify(restored.admin)
 
 
@@ -250,7 +248,7 @@ def test_backups_are_found_without_the_catalog(backups, node, seller, tmp_path):
 
     assert backups.moments() == moments
     with backups.restore() as restored:
-        Client(restored.http, seller.api.token).get("/v1/me").expect(200)
+        signed_in(restored, seller).get("/v1/me").expect(200)
     moments.append(backups.create(node)[0])
     assert backups.moments() == moments and moments[-1] in backups.run("verify")
 

@@ -9,7 +9,7 @@ import time
 import pytest
 
 from harness import books
-from harness.backups import SECRET, Backups
+from harness.backups import SECRET, Backups, signed_in
 from harness.client import Client
 from harness.node import run_program
 from harness.operating import metric, run_with_options, start_three
@@ -102,7 +102,7 @@ def test_everything_is_lost_under_load_and_restored_to_a_chosen_time(location, t
         while not stopped.is_set():
             begun = time.time()
             [order] = buyer.buy(listing)["order_ids"]
-            purchases.append((begun, time.time(), order, buyer.api.token))
+            purchases.append((begun, time.time(), order, buyer))
 
     def erase(person, admin):
         Client(admin).post("/admin/erasures", {"user_id": person.id}).expect(202)
@@ -129,9 +129,10 @@ def test_everything_is_lost_under_load_and_restored_to_a_chosen_time(location, t
     assert "restored and verified" in backups.run("rehearse", "--data-dir", tmp_path / "scratch")
     with backups.restore("--at", moment, "--limits.request_deadline_ms=100") as restored:
         cut, before, after = seconds_of(moment), 0, 0
-        for begun, ended, order, token in purchases:
+        clients = {buyer: signed_in(restored, buyer) for buyer in {one[-1] for one in purchases}}
+        for begun, ended, order, buyer in purchases:
             if ended < cut or begun > cut:
-                response = Client(restored.http, token).get(f"/v1/orders/{order}")
+                response = clients[buyer].get(f"/v1/orders/{order}")
                 response.expect(200 if ended < cut else 404)
                 before, after = before + (ended < cut), after + (begun > cut)
         assert before > 0 and after > 0
@@ -158,7 +159,7 @@ def test_refunds_and_payouts_wait_until_a_restore_is_confirmed(backups, start_no
     assert run_program("ctl", "restore", "--confirm", "--admin", node.admin)[0] == 1
 
     with backups.restore() as restored:
-        seller.api = Client(restored.http, seller.api.token)
+        seller.api = signed_in(restored, seller)
         refund = seller.api.post_with_key("/v1/refunds", {"order_id": order, "amount": euros(100)})
         path = f"/v1/refunds/{refund.expect(201)['id']}"
         Client(restored.admin).post_with_key("/admin/payouts/run").expect(202)
@@ -195,7 +196,7 @@ def test_readers_of_events_learn_of_a_restore(backups, start_node):
     known = seller.api.get("/v1/events").field("Restore-Id")
 
     with backups.restore() as restored:
-        seller.api = Client(restored.http, seller.api.token)
+        seller.api = signed_in(restored, seller)
         for path in f"/v1/events?after={position}", f"/v1/events/stream?after={position}":
             refusal = seller.api.get(path).expect(410)
         assert refusal["code"] == "market_restored" and refusal["meta"]["moment"] == moment

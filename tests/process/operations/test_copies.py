@@ -8,7 +8,7 @@ import subprocess
 import pytest
 
 from harness import books, pictures
-from harness.backups import Backups
+from harness.backups import Backups, signed_in
 from harness.client import Client
 from harness.fake_stripe import FakeStripe
 from harness.invoices import INVOICES
@@ -112,7 +112,7 @@ def test_a_copy_calls_no_provider_and_no_hook(start_node, tmp_path):
         more = {"signup.hook_url": hook.url(), "signup.hook_secret": f"whsec_{'A' * 43}=",
                 "limits.request_deadline_ms": 2000}
         copy = backups.restore(options=options | more).start()
-        buyer.api = Client(copy.http, buyer.api.token)
+        buyer.api = signed_in(copy, buyer)
         buyer.try_to_pay(buyer.check_out(listing))
         with pytest.raises(AssertionError, match="signup -> 50"):
             Market(copy.http).person()

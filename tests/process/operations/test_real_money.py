@@ -17,8 +17,8 @@ from typing import Any
 import pytest
 import yaml
 from harness import s3
-from harness.backups import Backups
-from harness.client import Client
+from harness.backups import Backups, signed_in
+from harness.client import Client, admin_addresses
 from harness.cluster import fetch
 from harness.codes import PASSWORD, Authenticator
 from harness.fake_stripe import LIVE_ON_LOOPBACK, FakeStripe
@@ -64,6 +64,7 @@ def mail(tmp_path: pathlib.Path) -> Iterator[MailServer]:
 @pytest.fixture
 def containers(tmp_path: pathlib.Path) -> Iterator[Containers]:
     started = Containers(tmp_path)
+    admin_addresses.add(f"{started.hosts[0]}:9080")
     yield started
     for process in started.processes:
         process.kill()
@@ -213,7 +214,7 @@ def test_the_end_of_a_trial_from_the_setup_link_brings_all_protections(
     link = wait_until(lambda: re.search(r"has no owner yet: open \S+[#=](\S+)", log.read_text()),
                       "the node prints the link for its owner", show=log.read_text)
     owner = Person(Market(f"{containers.hosts[0]}:8080"), "Olivia")
-    owner.api.post("/v1/market/owner", {"token": link[1]}).expect(200)
+    owner.api.post("/v1/market/owner", {"token": link[1]}).expect(204)
     owner.api.authenticator = Authenticator(owner)
 
     def wait_for_obstacle(reason: str | None) -> None:
@@ -320,7 +321,7 @@ def test_an_older_live_market_starts_and_gets_a_token_and_backups(
         assert node.restart().log_text().count("secret_created") == 2 - bool(storage_secret)
         Client(node.admin, token).get("/admin/nodes").expect(200)
         with backups.restore(options=stripe.node_options()) as restored:
-            Client(restored.http, seller.api.token).get("/v1/me").expect(200)
+            signed_in(restored, seller).get("/v1/me").expect(200)
 
 
 def test_local_backups_do_not_fill_the_disk(stripe: FakeStripe) -> None:
