@@ -58,7 +58,7 @@ TEST_CASE("a number that is not verified gets no SMS", "[notifications]") {
 TEST_CASE("an event is one message on each wanted channel with an address", "[notifications]") {
   CHECK(sent(with().when(log, news("dispute.opened"))).size() == 1);
   const auto outcome = with({.phone = "+4915112345678"})
-                           .after(ann, add_device{browser})
+                           .after(ann, add_device{browser, 1})
                            .when(log, news("dispute.opened"));
   const auto messages = sent(outcome);
   REQUIRE(messages.size() == 3);
@@ -138,7 +138,7 @@ TEST_CASE("quiet hours are local time and may span midnight", "[notifications]")
 
 TEST_CASE("a digest is one e-mail with a bounded list, and does not delay push",
           "[notifications]") {
-  auto box = with({.digest_at = "08:00"}).after(ann, add_device{browser});
+  auto box = with({.digest_at = "08:00"}).after(ann, add_device{browser, 1});
   const auto first = box.when(log, news("order.placed"));
   CHECK(sent(first).at(0).channel == channel::push);
   CHECK(first.effects<set_timer>().at(0).at == noon + 20h);
@@ -205,7 +205,7 @@ TEST_CASE("an address that has bounced gets no e-mail until it is opened or repl
   const auto blocked = [&] { return given_inbox{with().after(self, bounce)}; };
   CHECK(sent(blocked().when(log, sale).then_a<notified>()).empty());
   CHECK(sent(blocked().when(self, retry_message{message})).empty());
-  CHECK(sent(blocked().after(ann, add_device{browser}).when(log, sale)).size() == 1);
+  CHECK(sent(blocked().after(ann, add_device{browser, 1}).when(log, sale)).size() == 1);
   CHECK(sent(blocked().after(ann, resume_emails{}).when(log, sale)).size() == 1);
   CHECK(sent(blocked().after(ann, update_contact{contact.email, "en", 3}).when(log, sale)).empty());
   auto moved = blocked();
@@ -236,9 +236,27 @@ TEST_CASE("the SMS of a day and the devices of a person are limited", "[notifica
   CHECK(box.state().devices.size() == devices_max);
 }
 
-TEST_CASE("a password change is the last push to every device", "[notifications]") {
+TEST_CASE("a device ends with its session, in any order of deliveries", "[notifications]") {
+  const session_notice earlier{.user_version = 8, .started = 3, .open = {2, 3}};
+  const session_notice later{.user_version = 9, .started = 3, .open = {3}};
+  CHECK(with().after(ann, add_device{browser, 2}).after(ann, earlier).state().devices.size() == 1);
+  CHECK(with().after(ann, add_device{browser, 2}).after(ann, later).state().devices.empty());
+  CHECK(with().after(ann, add_device{browser, 4}).after(ann, later).state().devices.size() == 1);
+  const auto box = with().after(ann, later).after(ann, earlier);
+  box.when(ann, add_device{browser, 2}).refused(code::session_revoked);
+  box.when(ann, add_device{browser, 3}).then_a<device_added>();
+  box.when(bob, later).refused(code::not_found);
+}
+
+TEST_CASE("a device without a session gets no push from data format 10 on", "[notifications]") {
   auto box = with().after(ann, add_device{browser});
-  box.after(ann, add_device{{.endpoint = "https://push.example/2"}});
+  CHECK(sent(box.when(log, news("order.placed"))).size() == 1);
+  CHECK(sent(box.in_format(9).when(log, news("order.placed"))).size() == 2);
+}
+
+TEST_CASE("a password change is the last push to every device", "[notifications]") {
+  auto box = with().after(ann, add_device{browser, 1});
+  box.after(ann, add_device{{.endpoint = "https://push.example/2"}, 2});
   const auto change = news("user.password_changed");
   CHECK(sent(box.when(log, change)).size() == 3);
   box.after(ann, set_preferences{{.channels = channel_table{{"account", {}}}}});
@@ -273,7 +291,7 @@ TEST_CASE("an unread notification gives way to too many later read ones", "[noti
 
 TEST_CASE("a mere update is pushed, but mailed only on request", "[notifications]") {
   const auto update = news("shipment.out_for_delivery");
-  const auto messages = sent(with().after(ann, add_device{browser}).when(log, update));
+  const auto messages = sent(with().after(ann, add_device{browser, 1}).when(log, update));
   REQUIRE(messages.size() == 1);
   CHECK(messages[0].channel == channel::push);
   const preferences every_mail{.channels = channel_table{{"updates", {channel::email}}}};
@@ -318,7 +336,7 @@ TEST_CASE("golden bytes of inbox events decode", "[notifications]") {
        sms_counted{20'454}, retry_scheduled{}, retry_started{},
        mail_status_set{mail_status::bounced}, read_ahead{3, noon},
        notice_gathered{{"listing.expired", "{}", "/sell"}, nth<notification_id>(1), noon, noon},
-       gathering_ended{"listing.expired"}});
+       gathering_ended{"listing.expired"}, session_notice{9, 3, {1, 3}}});
 }
 
 }  // namespace resalehub::inbox

@@ -1,5 +1,6 @@
 #include "actors/community/room.hpp"
 
+#include "actors/catalog/picture.hpp"
 #include "actors/community/room_list.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/row_key.hpp"
@@ -62,6 +63,39 @@ std::vector<room_list::update_room> reports_of(const command_outcome<state, even
 }
 
 }  // namespace
+
+TEST_CASE("verdicts count the picture of a message as hidden once") {
+  using enum moderation::content_status;
+  const auto photo = nth<picture_id>(1);
+  const auto the_case = moderation::case_of(self, 1);
+  auto box = quiet().after(bob, post{"c", "Hello", photo});
+  const auto sent = *box.state().last_message;
+  const auto verdict = [&](moderation::content_status status) {
+    return moderation::verdict{content_of(sent), {.status = status}};
+  };
+  const auto change_by = [&](moderation::content_status status) {
+    std::int64_t change = 0;
+    for (const auto& one : box.when(the_case, verdict(status)).effects<send>()) {
+      picture::command count;
+      if (one.to == photo && unpack(one.command, count))
+        change += std::get<picture::count_hidden_use>(count).change;
+    }
+    box.after(the_case, verdict(status));
+    return change;
+  };
+  SECTION("a message that still has its picture") {
+    CHECK(change_by(approved) == 0);
+    CHECK(change_by(rejected) == 1);
+    CHECK(change_by(changes_requested) == 0);
+    CHECK(change_by(approved) == -1);
+    CHECK_FALSE(box.state().unshown_pictures.has_value());
+  }
+  SECTION("a deleted message has no use left to hide") {
+    box.after(bob, change_message{sent.id, {}});
+    CHECK(change_by(rejected) == 0);
+    CHECK(change_by(approved) == 0);
+  }
+}
 
 TEST_CASE("a room takes every transition of its table and no other") {
   const auto commands = [](const state&) -> std::vector<tried_command<command>> {
@@ -339,8 +373,8 @@ TEST_CASE("golden bytes of room events decode") {
        read_marked{bob, 1}, reported{noon}, report_scheduled{}, message_changed{},
        message_moderated{}, block_set{bob, true, 1}, preferences_set{bob, true, false},
        offer_linked{nth<offer_id>(1), noon}, order_linked{nth<order_id>(1)}, awaits_open_set{true},
-       adopted{self, about_bike, noon, true, {0, 1, 2}, 3}, message_adopted{},
-       fraud_announced{bob}});
+       adopted{self, about_bike, noon, true, {0, 1, 2}, 3}, message_adopted{}, fraud_announced{bob},
+       picture_use_changed{1, unshown_use::hidden}});
 }
 
 }  // namespace resalehub::room

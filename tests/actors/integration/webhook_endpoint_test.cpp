@@ -140,6 +140,42 @@ TEST_CASE("a new password disables an endpoint before the next event is sent", "
   }
 }
 
+TEST_CASE("an enabled endpoint waits until the account has confirmed its epoch", "[webhook]") {
+  running_endpoint endpoint;
+  const auto enable_with_epoch = [&] {
+    endpoint.run(ann, disable{});
+    const auto request = endpoint.entity.when(ann, enable{3}).effects<send>().at(0);
+    CHECK(request.to == ann);
+    endpoint.run(ann, enable{3});
+    return request.tag;
+  };
+  const auto earlier = enable_with_epoch();
+  const auto latest = enable_with_epoch();
+  endpoint.emit(1);
+  endpoint.run(self, receive_answer{earlier});
+  CHECK_FALSE(endpoint.call.has_value());
+  SECTION("the credentials are the same") {
+    endpoint.run(self, receive_answer{latest});
+    CHECK(endpoint.accept_all() == seqs{1});
+  }
+  SECTION("the credentials have changed") {
+    endpoint.run(self, receive_answer{latest, {}, problem{code::session_revoked, ""}});
+    CHECK_FALSE(endpoint.call.has_value());
+    CHECK(endpoint.entity.state().details.disabled_reason == disabled_reason::password_changed);
+  }
+}
+
+TEST_CASE("a new endpoint has its epoch confirmed only once it is subscribed", "[webhook]") {
+  const create bound{listing_hook, 3};
+  CHECK(given_endpoint{self}.when(ann, bound).effects<send>().size() == 1);
+  const auto subscribed = given_endpoint{self}
+                              .after(ann, bound)
+                              .after(event_log_of(ann), receive_events{{listing_event(1)}})
+                              .when(self, receive_answer{"subscribe"});
+  CHECK(subscribed.effects<send>().at(0).to == ann);
+  CHECK(subscribed.effects<call_port>().empty());
+}
+
 TEST_CASE("a failed delivery holds back only the events of its own entity", "[webhook]") {
   running_endpoint endpoint;
   endpoint.emit(1);
@@ -288,7 +324,8 @@ TEST_CASE("golden bytes of webhook_endpoint events decode", "[webhook]") {
       "webhook_endpoint",
       {creation, change, secret_rotated{noon}, pinged{}, enabled{}, started_failing{}, recovered{},
        disabled{disabled_reason::gone}, deleted{}, throttled{noon},
-       cursor_moved{{{3, 4}, {1, 2}, true}}, delivery_changed{waiting}, events_missed{{3, 9}}});
+       cursor_moved{{{3, 4}, {1, 2}, true}}, delivery_changed{waiting}, events_missed{{3, 9}},
+       epoch_check_began{{2, 5}}, epoch_check_ended{}});
 }
 
 }  // namespace resalehub::webhook_endpoint

@@ -46,6 +46,17 @@ TEST_CASE("an account redeems a member invitation for itself, however late", "[m
   unused().when(ann, redeem{bob}).refused(code::not_found);
 }
 
+TEST_CASE("a reserved place is taken until it is released or has expired", "[membership]") {
+  const auto reserved = [] { return unused().after(gateway_caller, reserve_place{ann}); };
+  reserved().when(gateway_caller, reserve_place{bob}).refused(code::gone);
+  reserved().when(gateway_caller, redeem{bob}).refused(code::gone);
+  reserved().when(bob, redeem{bob}).refused(code::gone);
+  reserved().when(gateway_caller, reserve_place{ann}).then_a<place_reserved>();
+  CHECK_FALSE(reserved().after(ann, redeem{ann}).state().reservations.has_value());
+  reserved().after(gateway_caller, release_place{ann}).when(bob, redeem{bob}).then(redeemed{bob});
+  reserved().at(noon + reservation_time).when(bob, redeem{bob}).then(redeemed{bob});
+}
+
 TEST_CASE("the rights of a member follow from the settings", "[membership]") {
   using enum market::admission;
   const market::membership_settings school{.on = true,
@@ -67,7 +78,8 @@ TEST_CASE("the rights of a member follow from the settings", "[membership]") {
 
 TEST_CASE("golden bytes of member invitation events decode") {
   check_golden<event>("member_invitation",
-                      {issued{unused().state().details}, redeemed{ann}, revoked{}});
+                      {issued{unused().state().details}, redeemed{ann}, revoked{},
+                       place_reserved{{ann, noon}}, place_released{ann}});
 }
 
 }  // namespace resalehub::member_invitation

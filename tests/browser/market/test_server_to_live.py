@@ -179,12 +179,13 @@ def end_trial(page: Page, steps: CountedSteps) -> None:
 
 
 def sign_up(machine: Machine, mail: Postfix, name: str) -> Person:
-    person = RetryingMarket(machine.http).person(name)
+    market, email = RetryingMarket(machine.http), f"{name.lower()}.customer@example.org"
+    body = {"purpose": "sign_up", "email": email}
+    asked = market.visitor().post("/v1/auth/otp", body).expect(202)
+    code = wait_until(lambda: re.search(r"\b\d{6}\b", mail.texts_to(email)), "a code", 30)
+    person = Person(market, name, email, otp_id=asked["otp_id"], code=code[0])
     for page in "terms", "privacy":
         person.api.post("/v1/me/consents", {"page": page, "revision": 1}).expect(200, 201, 204)
-    asked = person.api.post("/v1/auth/otp", {"purpose": "verify_email"}).expect(202)
-    code = wait_until(lambda: re.search(r"\b\d{6}\b", mail.texts_to(person.email)), "a code", 30)
-    person.api.post("/v1/auth/otp/verify", {"otp_id": asked["otp_id"], "code": code[0]}).expect(200)
     return person
 
 

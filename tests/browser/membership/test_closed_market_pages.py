@@ -72,3 +72,30 @@ def test_a_club_closes_its_market(node: Node, market: Market, browse: Callable[.
     uninvited.goto("/")
     expect(heading(uninvited, "is for members")).to_be_visible()
     expect(link(uninvited.get_by_role("main"), "Create an account")).to_have_count(0)
+
+
+def test_an_owner_chooses_the_pages_that_visitors_read(
+    node: Node, market: Market, browse: Callable[..., Page]
+) -> None:
+    change_market(node, membership={"on": False})
+    olivia = market.staff("administrator")
+    pages = [{"id": name.lower(), "title": {"en": name}, "text": {"en": f"About {name}."}}
+             for name in ("Keys", "Fees")]
+    change_market(node, pages=pages, membership={"on": True, "look": "approved"},
+                  front_page=[{"kind": "text", "text": {"en": "We meet on Mondays."}}])
+    owner = browse(olivia)
+    owner.goto("/owner/membership")
+    owner.get_by_role("checkbox", name="Fees").check()
+    save(owner)
+    assert_accessible(owner)
+    owner.goto("/")
+    expect(owner.get_by_text("We meet on Mondays.")).to_be_visible()
+    link(owner.get_by_role("contentinfo"), "Keys").click()
+    expect(owner.get_by_text("About Keys.")).to_be_visible()
+
+    visitor = browse()
+    visitor.goto("/pages/keys")
+    expect(heading(visitor, "is for members")).to_be_visible()
+    expect(link(visitor.get_by_role("contentinfo"), "Keys")).to_have_count(0)
+    link(visitor.get_by_role("contentinfo"), "Fees").click()
+    expect(visitor.get_by_text("About Fees.")).to_be_visible()

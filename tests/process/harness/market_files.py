@@ -1,12 +1,19 @@
 """Market files (docs/reference/market-file.md), and the command that imports them."""
 
+import datetime
 import json
+import pathlib
 import subprocess
+import tempfile
+import uuid
 
 from harness.node import binary, clean_environment
 from harness.waiting import TIMEOUT_FACTOR
 
 PRICE = {"amount": 4500, "currency": "EUR"}
+# Of codes.PASSWORD.
+PASSWORD_HASH = ("$argon2id$v=19$m=256,t=2,p=1$c29tZXNhbHQxMjM0NTY3OA"
+                 "$i3Pb0KdTeP/0Bd8tO/L+JlMEsFq1fWfUenX+TCC4Uwg")
 
 
 def person(id, **members):
@@ -68,3 +75,12 @@ def counts_of(ended):
 def imported(node, tmp_path, records, **header):
     path = write_market(tmp_path / "market.ndjson", records, **header)
     return counts_of(run_import(node, path, "--json"))
+
+
+def import_account(market, email, name):
+    """Creates an account with an unverified address, without any mail."""
+    now = datetime.datetime.fromtimestamp(market.visitor().get("/v1/legal").time, datetime.UTC)
+    record = person(uuid.uuid4().hex, email=email, email_verified=False, display_name=name,
+                    password_hash=PASSWORD_HASH, created_at=f"{now:%Y-%m-%dT%H:%M:%SZ}")
+    with tempfile.TemporaryDirectory() as folder:
+        imported(market, pathlib.Path(folder), [record])

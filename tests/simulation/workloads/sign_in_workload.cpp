@@ -139,6 +139,7 @@ class sign_in_workload final : public client_workload {
                       victim_, victim_, user::change_password{"hash", "new", 1}, "new password"),
                   [this](const client_response& response) {
                     has_new_password_ = response && *response;
+                    if (has_new_password_ && !stopped()) enable_endpoint_late();
                   });
            };
            const bool races = random_.chance(500'000);
@@ -148,6 +149,13 @@ class sign_in_workload final : public client_workload {
                 });
            if (races) change_password();
          });
+  }
+
+  /// A gateway has accepted this request before the new password, and does nothing more about it.
+  void enable_endpoint_late() {
+    send(command_of<webhook_endpoint::command>(endpoint_, victim_, webhook_endpoint::enable{0},
+                                               "late"),
+         [](const client_response&) {});
   }
 
   std::string find_trace_of_intruder() {

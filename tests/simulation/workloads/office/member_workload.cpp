@@ -84,6 +84,7 @@ class member_workload final : public client_workload {
     else if (choice < 9)
       attempt<user::command>(person_at(n), person_at(n), user::request_membership{"Hello"}, [] {});
     else if (choice < 12) sign_up_newcomer();
+    else if (choice < 15) reserve_and_use_invitation(n);
     else use_invitation(n);
     schedule_next(client);
   }
@@ -103,6 +104,13 @@ class member_workload final : public client_workload {
                                                   : user::membership_status::approved};
     attempt<user::command>(person_at(n), staff_caller, command,
                            [this, n, removes] { (removes ? removed_ : admitted_).insert(n); });
+  }
+
+  void reserve_and_use_invitation(std::uint64_t n) {
+    attempt<member_invitation::command>(invitation_, gateway_caller,
+                                        member_invitation::reserve_place{person_at(n)}, [this, n] {
+                                          if (!stopped()) use_invitation(n);
+                                        });
   }
 
   void use_invitation(std::uint64_t n) {
