@@ -34,10 +34,11 @@ class busy_market {
     return {.method = "GET", .path = "/v1/listings/" + listings_[random_() % people_count]};
   }
   request search() { return {.method = "GET", .path = "/v1/search?limit=10&q=" + words(2, '+')}; }
+  /// The buyers take turns, because a person cannot pay for one listing twice at once.
   request purchase() {
-    const auto buyer = random_() % people_count;
-    return purchase_at_once(people_[buyer],
-                            listings_[(buyer + 1 + random_() % (people_count - 1)) % people_count]);
+    const auto buyer = purchases_ % people_count;
+    const auto distance = 1 + purchases_++ / people_count % (people_count - 1);
+    return purchase_at_once(people_[buyer], listings_[(buyer + distance) % people_count]);
   }
 
  private:
@@ -53,6 +54,7 @@ class busy_market {
   }
 
   std::mt19937 random_{1};
+  std::size_t purchases_ = 0;
   std::vector<person> people_;
   std::vector<std::string> listings_;
 };

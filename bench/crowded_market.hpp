@@ -17,16 +17,17 @@ struct crowded_market {
     wait_until_quiet(nodes);
   }
 
-  /// Returns the purchase of any listing by one of the buyers.
-  request purchase(std::uint64_t number) {
-    return purchase_at_once(where.people[number % buyers],
-                            where.listings[chooser.next(purchase_kind::at_once).front()]);
+  /// The buyers take turns. Each buys the listings one after the other, because a person cannot pay
+  /// for one listing twice at once.
+  request purchase(std::uint64_t number) const {
+    const auto buyer = number % buyers;
+    return purchase_at_once(where.people[buyer],
+                            where.listings[(buyer + number / buyers) % where.listings.size()]);
   }
 
   const work_directory place;
   local_nodes nodes;
   shop where{nodes.endpoints().front()};
-  listing_chooser chooser;
 };
 
 /// Returns the rate of the same purchases on connections that wait for each response.
