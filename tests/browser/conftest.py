@@ -3,6 +3,7 @@
 The tests find elements by role and accessible name, as screen readers do.
 """
 
+import contextlib
 import os
 import pathlib
 import shutil
@@ -16,7 +17,9 @@ sys.path += [str(ROOT / "tests" / "process"), str(ROOT)]
 
 import surroundings  # noqa: E402
 from harness import books  # noqa: E402
+from harness.client import Client  # noqa: E402
 from harness.node import Node  # noqa: E402
+from harness.safeguards import lift  # noqa: E402
 from harness.story import PASSWORD, Market  # noqa: E402
 from harness.waiting import TIMEOUT_FACTOR  # noqa: E402
 
@@ -54,8 +57,12 @@ def chromium():
 
 
 @pytest.fixture(scope="module")
-def node():
-    with Node() as running:
+def node(request):
+    """A node for all tests of the file, started with the file's OPTIONS, and without the safeguards
+    that the file names in LIFTED."""
+    with Node(getattr(request.module, "OPTIONS", None)) as running:
+        if names := getattr(request.module, "LIFTED", None):
+            lift(running, *names)
         yield running
 
 
@@ -87,15 +94,24 @@ def open_context(chromium, address, email=None, password=PASSWORD, saves_data=Tr
     return context
 
 
+def prove_second_factor(context, person):
+    """Enters a code of the person's authenticator app in the browser's session."""
+    token = next(one["value"] for one in context.cookies() if one["name"] == "access_token")
+    with contextlib.closing(Client(person.market.http, token)) as api:
+        person.api.authenticator.prove(api, api.get("/v1/me").time)
+
+
 @pytest.fixture
 def browse(chromium, market):
     """A function that opens a browser and returns its page: for a visitor, or for a person of the
-    harness, who is signed in and uses the node of their market."""
+    harness, who is signed in and uses the node of their market. Staff prove their second factor."""
     contexts = []
 
-    def open_page(person=None, **options):
+    def open_page(person=None, proves_factor=True, **options):
         address = person.market.http if person else market.http
         contexts.append(open_context(chromium, address, person and person.email, **options))
+        if person and person.api.authenticator and proves_factor:
+            prove_second_factor(contexts[-1], person)
         return contexts[-1].new_page()
 
     yield open_page

@@ -3,7 +3,7 @@
 from urllib.parse import urlsplit
 
 from accessibility import violations
-from harness.market import change_market
+from harness.safeguards import set_safeguards
 from harness.story import PASSWORD
 from harness.visitors import link_in, mail_of_type
 from playwright.sync_api import expect
@@ -13,7 +13,7 @@ EMAIL = "kim@example.org"
 
 
 def test_a_person_signs_up_by_keyboard_and_verifies_on_another_device(node, market, browse):
-    change_market(node, safeguards={"on": True, "forms_per_hour": 0})
+    set_safeguards(node, forms_per_hour=0)
     page, urls = browse(locale="de-DE"), []
     page.on("request", lambda request: urls.append(request.url))
     page.route("**/v1/challenge", lambda route: route.fulfill(json={}), times=1)

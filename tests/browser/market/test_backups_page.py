@@ -7,7 +7,6 @@ from collections.abc import Callable
 
 from accessibility import assert_accessible
 from harness import s3
-from harness.codes import add_app
 from harness.machines import Machine
 from harness.market import owner
 from harness.node import Node, binary, clean_environment
@@ -37,7 +36,6 @@ def test_the_recovery_sheet_restores_the_first_backup(browse: Callable[..., Page
         with Node(OPTIONS) as node:
             listing = Market(node.http, node.admin).seller().sell()
             olivia = owner(node)
-            _, recovery_codes = add_app(olivia)
             page = browse(olivia, viewport={"width": 390, "height": 800})
             page.goto("/owner/backups")
             page.get_by_role("link", name="Connect a bucket").click()
@@ -46,9 +44,6 @@ def test_the_recovery_sheet_restores_the_first_backup(browse: Callable[..., Page
                                 ("key_id", s3.KEY_ID), ("secret_key", s3.SECRET)):
                 panel.locator(f"[name={name}]").fill(f" {value} ")
             button(panel, "Check the connection").click()
-            code = page.get_by_role("dialog", name="Second factor").get_by_role("textbox")
-            code.fill(recovery_codes[0])
-            code.press("Enter")
 
             sheet = page.locator(".recovery-sheet")
             expect(sheet).to_contain_text("shown only once")

@@ -6,7 +6,6 @@ from collections.abc import Callable
 
 from accessibility import assert_accessible
 from harness import s3
-from harness.codes import add_app
 from harness.market import owner
 from harness.node import Node
 from harness.pictures import encode, photograph, upload
@@ -21,9 +20,11 @@ def test_the_owner_moves_the_pictures_off_the_disk(browse: Callable[..., Page]) 
     with contextlib.closing(s3.Bucket("photos")) as bucket, Node(options) as node:
         upload(Market(node.http, node.admin).seller(), encode(photograph(grain=1), quality=95))
         olivia = owner(node)
-        _, recovery_codes = add_app(olivia)
-        page = browse(olivia, viewport={"width": 390, "height": 800})
+        page = browse(olivia, proves_factor=False, viewport={"width": 390, "height": 800})
         page.goto("/owner/disk")
+        code = page.get_by_role("dialog", name="Second factor").get_by_role("textbox")
+        code.fill(olivia.api.authenticator.recovery_codes[0])
+        code.press("Enter")
         pictures = page.get_by_role("definition").first
         expect(pictures).to_have_text(re.compile(r"0\.[1-9] MB"))
         expect(page.get_by_role("main")).to_contain_text("After a day of measuring")
@@ -36,9 +37,6 @@ def test_the_owner_moves_the_pictures_off_the_disk(browse: Callable[..., Page]) 
         field(panel, "Access key ID").fill(s3.KEY_ID)
         field(panel, "Secret key").fill(s3.SECRET)
         button(panel, "Check the connection").click()
-        code = page.get_by_role("dialog", name="Second factor").get_by_role("textbox")
-        code.fill(recovery_codes[0])
-        code.press("Enter")
         expect(panel.get_by_role("status")).to_have_text("Connected")
         expect(button(panel, "Disconnect")).to_have_count(0)
 

@@ -73,10 +73,9 @@ def test_the_checklist_says_what_to_do_and_follows_it(page):
     expect(link(page, "Write the imprint")).to_have_count(0)
 
 
-def test_the_checklist_leads_to_the_safeguards_and_the_history_names_them(market, page):
-    page.goto("/owner")
-    link(page, "Turn on the safeguards").click()
-    page.get_by_label("Apply the safeguards").check()
+def test_the_safeguards_are_adjusted_and_the_history_names_them(market, page):
+    page.goto("/owner/safeguards")
+    expect(page.get_by_label("Apply the safeguards")).to_be_checked()
     page.get_by_text("Adjust single rules").click()
     expect(field(page, "Credit in EUR")).to_have_value("50.00")
     field(page, "Credit in EUR").fill("12.50")

@@ -4,10 +4,10 @@ import pathlib
 from collections.abc import Callable
 
 from accessibility import assert_accessible
-from harness.codes import add_app
 from harness.mail_server import USER, MailServer
 from harness.market import owner
 from harness.node import Node
+from harness.safeguards import lift
 from playwright.sync_api import Page, expect
 from shop.test_shop import button, field
 
@@ -22,8 +22,8 @@ def test_the_owner_corrects_a_password_and_cancels_a_change_that_waits(
     }
     with mail, Node(options) as node:
         olivia = owner(node)
-        _, recovery_codes = add_app(olivia)
-        page = browse(olivia, viewport={"width": 390, "height": 800})
+        lift(node, "staff_second_factor")  # a connection needs the factor all the same
+        page = browse(olivia, proves_factor=False, viewport={"width": 390, "height": 800})
         page.goto("/owner/services#mail")
         panel = page.locator("#mail")
 
@@ -37,7 +37,7 @@ def test_the_owner_corrects_a_password_and_cancels_a_change_that_waits(
 
         check("shop@first.test", "wrong")
         code = page.get_by_role("dialog", name="Second factor").get_by_role("textbox")
-        code.fill(recovery_codes[0])
+        code.fill(olivia.api.authenticator.recovery_codes[0])
         code.press("Enter")
         expect(panel.get_by_role("alert")).to_contain_text("nothing was saved")
         check("no address", "sesame")

@@ -3,7 +3,6 @@
 from collections.abc import Callable
 
 from accessibility import assert_accessible
-from harness.codes import add_app
 from harness.story import Market
 from market.owner_steps import open_tab, save, settings_of
 from market.test_market_editors import add
@@ -15,7 +14,6 @@ def test_the_owner_ends_the_trial(market: Market, browse: Callable[..., Page]) -
     market.person().buy(market.seller().sell())
     owner = market.staff("administrator")
     page = browse(owner)
-    _, recovery_codes = add_app(owner)
     page.goto("/owner/go-live")
     expect(page.get_by_text("1 order", exact=True)).to_be_visible()
     expect(page.get_by_role("region", name="still open")).to_contain_text("Backups")
@@ -31,8 +29,6 @@ def test_the_owner_ends_the_trial(market: Market, browse: Callable[..., Page]) -
     button(page, "End the trial").click()
     expect(page.get_by_role("main").get_by_role("alert")).to_contain_text(refusal["detail"])
     button(page, "End the trial").click()
-    page.get_by_label("Code from your app").fill(recovery_codes[0])
-    button(page, "Confirm").click()
     expect(heading(page, "Your market is live")).to_be_visible(timeout=30_000)
     expect(page.get_by_text("The market takes no payments.")).to_be_visible()
 

@@ -4,6 +4,8 @@ from accessibility import violations
 from harness.payouts import choose_bank, earn, onboard, pay_out, wait_for
 from playwright.sync_api import expect
 
+LIFTED = ["payout_checks"]  # a new link to the provider's form would hold payouts for a day
+
 
 def test_a_seller_onboards_and_reviews_a_payout(market, browse):
     seller = market.seller()
@@ -50,7 +52,7 @@ def test_staff_write_a_debt_off(market, browse):
     onboard(seller)
     order = earn(seller, market.person())
     pay_out(seller)
-    seller.api.post_with_key("/v1/refunds", {"order_id": order}).expect(201)
+    market.operator().post_with_key("/admin/refunds", {"order_id": order}).expect(201)
     wait_for(lambda: len(market.operator().get_all("/admin/debts")), 1)
     first, second = browse(market.staff("support")), browse(market.staff("support", "Tom"))
     first.goto("/staff/debts")

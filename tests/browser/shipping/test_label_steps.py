@@ -1,7 +1,7 @@
 """On a phone, the seller gets and prints a label, both follow the scans, and the buyer returns."""
 
-from harness.market import change_market
 from harness.parcels import SENDER, Parcel, keep_label_usable, points_near
+from harness.safeguards import set_safeguards
 from playwright.sync_api import expect
 from shop.test_shop import button
 
@@ -65,14 +65,12 @@ def test_a_refused_address_is_explained_and_a_label_can_be_cancelled(browse, mar
 
 
 def test_money_that_waits_for_a_cancelled_label_is_explained(browse, node, market):
-    guards = {"on": True, "staff_second_factor": False}
-    change_market(node, safeguards=guards)
     sam, ada = market.seller(), market.person()
     shipped, cancelled = Parcel(sam, ada), Parcel(sam, ada)
     for parcel in shipped, cancelled:
         sam.api.post(f"{parcel.path}/label", SENDER).expect(200)
         keep_label_usable(sam, parcel.path)
-    change_market(node, safeguards=guards | {"credit": 0})
+    set_safeguards(node, credit=0)
     sam.api.post(f"{shipped.path}/ship", {"carrier": "UPS"}).expect(200)
     sam.api.post(f"{cancelled.path}/cancel").expect(200)
 
@@ -82,4 +80,4 @@ def test_money_that_waits_for_a_cancelled_label_is_explained(browse, node, marke
     buyer.goto(f"/orders/{cancelled.order_id}")
     for text in "€4.90 of the refund must wait", "Refund delayed", "Still to be refunded: €4.90":
         expect(buyer.get_by_text(text)).to_be_visible()
-    change_market(node, safeguards={"on": False})
+    set_safeguards(node, credit=5000)

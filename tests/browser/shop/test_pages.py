@@ -11,7 +11,7 @@ from conftest import ROOT, open_context
 from demo.shop import PASSWORD
 from demo.stock import COUPON, fill
 from harness.client import Client
-from harness.story import CARD, bicycle, euros
+from harness.story import CARD, euros, other_bicycle
 from navigation import navigate, wait_until_loaded
 from shop.shop_steps import PHONE, whole_cards_on_screen
 
@@ -109,7 +109,7 @@ def sign_in(node, name):
 
 def ship_a_bicycle(buyer, seller):
     """Returns the path of the order."""
-    listing = seller.post_with_key("/v1/listings", bicycle()).expect(201)["id"]
+    listing = seller.post_with_key("/v1/listings", other_bicycle()).expect(201)["id"]
     seller.post(f"/v1/listings/{listing}/publish").expect(200)
     body = {"listing_id": listing, "quantity": 1}
     checkout = buyer.post_with_key("/v1/checkouts", body).expect(201)["id"]

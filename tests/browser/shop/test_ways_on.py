@@ -11,7 +11,6 @@ from harness.story import CARD, euros
 from playwright.sync_api import expect
 from shop.shop_steps import PHONE, button, field, fill, heading, link
 
-GUARDS = {"on": True, "staff_second_factor": False, "forms_per_hour": 10_000}
 MAXIMUM = "Your maximum (EUR)"
 CONFIRM = "Bid with obligation to pay"
 TOGETHER = "Pay both together, with one parcel"
@@ -19,7 +18,7 @@ TOGETHER = "Pay both together, with one parcel"
 
 @pytest.fixture(autouse=True)
 def settings(node):
-    change_market(node, auctions={}, safeguards=GUARDS, duties=KINDS_ON,
+    change_market(node, auctions={}, duties=KINDS_ON,
                   extras={"on": True, "prices": [{"featured": euros(700)}]})
 
 

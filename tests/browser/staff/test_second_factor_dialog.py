@@ -16,7 +16,7 @@ COUPON = ["POST", "/v1/admin/coupons", {"code": "TEN", "percent_off": 10, "uses_
 
 
 def test_an_administrator_needs_the_passkey_for_settings_money_and_exports(browse):
-    with Node({"safeguards.enabled": True}) as node:
+    with Node() as node:
         market = Market(node.http.replace("127.0.0.1", "localhost"), node.admin)
         person = market.person()
         page = browse(person, viewport={"width": 375, "height": 667})

@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 from harness.market import change_market
 from harness.node import Node
 from harness.story import PASSWORD, Market
+from market.owner_steps import add_app_in_setup
 from playwright.sync_api import Page, expect
 from shop.shop_steps import PHONE, button, field, heading, link
 
@@ -33,6 +34,7 @@ def test_an_invited_moderator_looks_and_corrects(market: Market, browse: Browse)
     report = {"target_id": seller.sell(title="Odd lamp")["id"], "reason": "spam"}
     owner.api.post("/v1/reports", report).expect(204)
     button(mo, "Accept the invitation").click()
+    add_app_in_setup(mo)
     link(mo, "Odd lamp").click()
     expect(mo.get_by_role("article")).to_contain_text("Odd lamp")
 

@@ -3,8 +3,6 @@
 from collections.abc import Callable
 from pathlib import Path
 
-from harness.market import change_market
-from harness.node import Node
 from harness.parcels import RECIPIENT, Parcel
 from harness.payouts import wait_for
 from harness.story import Market, euros
@@ -71,7 +69,7 @@ def test_seller_and_staff_see_the_changed_plans(browse: Browse, market: Market) 
             expect(desk.locator(".timeline li", has_text=text)).to_contain_text(" · Ada")
 
 
-def test_too_much_weight_gets_no_parcel(browse: Browse, node: Node, market: Market) -> None:
+def test_too_much_weight_gets_no_parcel(browse: Browse, market: Market) -> None:
     sam, ada = market.seller("Sam"), market.person("Ada")
     listing = sam.sell(
         category="clothing.women",  # 800 g
@@ -81,13 +79,9 @@ def test_too_much_weight_gets_no_parcel(browse: Browse, node: Node, market: Mark
     )
     ada.add_to_cart(ada.cart(), listing, 26)
     page = browse(ada, locale="en-DE", **PHONE)
-    change_market(node, safeguards={"on": True, "staff_second_factor": False})
-    try:
-        for path in "/cart", f"/checkouts/{ada.check_out(listing, 26)['id']}":
-            page.goto(path)
-            expect(page.get_by_text("too heavy for one parcel. Buy fewer")).to_be_visible()
-    finally:
-        change_market(node, safeguards={"on": False})
+    for path in "/cart", f"/checkouts/{ada.check_out(listing, 26)['id']}":
+        page.goto(path)
+        expect(page.get_by_text("too heavy for one parcel. Buy fewer")).to_be_visible()
 
 
 def test_german_has_one_word_for_a_label() -> None:
