@@ -169,6 +169,8 @@ void entity_host::accept_request(request_envelope request) {
   }
   if (is_keyed) {
     requests_.index_by_request_id(number, entry.envelope.id);
+    if (const auto second = second_id_of(entry.envelope); !second.is_none())
+      requests_.index_by_request_id(number, second);
     look_up_record(number, entry);
   }
   if (!entry.awaiting_record && is_refused_on_full_disk(entry.envelope, ports_))
@@ -203,7 +205,10 @@ bool entity_host::try_join_first_attempt(const request_envelope& request) {
   if (first == nullptr) return false;
   if (!request.sink) return true;
   auto sender = make_waiter(request);
-  if (!is_retry_of(first->envelope.fingerprint, request)) {
+  const bool is_same_id = first->envelope.id == request.id || !first->envelope.second_identity;
+  const auto expected =
+      is_same_id ? first->envelope.fingerprint : first->envelope.second_identity->fingerprint;
+  if (!is_retry_of(expected, request)) {
     // Until the record is read, it is unknown which of the two bodies the key belongs to.
     const problem undecided{code::idempotency_in_progress, "another request is using this key"};
     requests_.respond(sender, first->awaiting_record ? undecided : key_reused_problem());

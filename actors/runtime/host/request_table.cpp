@@ -84,8 +84,13 @@ void request_table::respond_to_waiters(pending_request& request, const result<an
 void request_table::erase(std::uint64_t number) {
   auto found = requests_.find(number);
   if (found == requests_.end()) return;
-  auto indexed = by_request_id_.find(found->second.envelope.id);
-  if (indexed != by_request_id_.end() && indexed->second == number) by_request_id_.erase(indexed);
+  const auto unindex = [&](const request_id& id) {
+    const auto indexed = by_request_id_.find(id);
+    if (indexed != by_request_id_.end() && indexed->second == number) by_request_id_.erase(indexed);
+  };
+  const auto& envelope = found->second.envelope;
+  unindex(envelope.id);
+  if (envelope.second_identity) unindex(envelope.second_identity->id);
   requests_.erase(found);
 }
 

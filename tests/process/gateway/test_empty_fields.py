@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 import pytest
 
-from harness.client import Client
 from harness.story import Market, Person
 
 Json = dict | list | str | int | float | bool | None
@@ -37,7 +36,7 @@ def test_responses_have_their_empty_fields(market: Market, seller: Person, buyer
     listing = seller.sell()
     assert listing["sku"] is None
     assert buyer.check_out(listing)["other_offer_ids"] is None
-    assert Client(seller.api.address).get("/v1/market").expect(200)["document"]["terms"] is None
+    assert market.visitor().get("/v1/market").expect(200)["terms"] is None
     assert market.operator().get("/healthz").expect(200) == {"status": "ok", "detail": None}
 
 
