@@ -64,6 +64,8 @@ task<result<std::int64_t>> count_unfilled_slots(const request_context& context) 
 task<bool> has_newest_indexes(const request_context& context) {
   auto& loop = context.loop;
   if (loop.is_filled_in) co_return true;
+  // The sweep begins at the gate, so until then the data of a retired format has no unfilled slots.
+  if (loop.shared.ports.entities.cluster_format() < oldest_written_format) co_return false;
   const scan state{.index = std::string{unfilled_slots_index},
                    .deadline = context.deadline,
                    .skips_chat = true};
