@@ -27,7 +27,7 @@ inline constexpr std::string_view market_example_values = R"({
                  "payout_checks": true, "bundle_recount": true, "staff_second_factor": true,
                  "reserved_names": true, "spam_holds": true, "mixed_pages": true,
                  "contacts_per_day": 30, "unpaid_pieces": 10, "forms_per_hour": 30,
-                 "declines_per_hour": 50},
+                 "declines_per_hour": 50, "currency": "EUR"},
   "changed": ["/name"], "restored": null, "recommended": ["no_first_sales_hold"],
   "action": "#1d4ed8", "action_hover": "#1840b1", "on_action": "#ffffff", "action_soft": "#e8edfb",
   "language": "en", "texts": {"nav.sell": "List a bicycle"}, "title": {"en": "About us"},
