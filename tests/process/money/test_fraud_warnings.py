@@ -1,13 +1,11 @@
 """A fraud warning stops its buyer's purchases until staff dismiss it."""
 
-import os
-
-import pytest
-from harness.node import Node, binary, previous_binary
+from harness.node import Node, binary
 from harness.payouts import wait_for
 from harness.releases import open_gate
 from harness.story import Market, euros
 from harness.waiting import wait_until
+from releases.test_upgrade import previous  # noqa: F401
 
 
 def warn_of_fraud(buyer, paid):
@@ -62,9 +60,8 @@ def test_a_refund_does_not_end_the_stop_and_staff_find_its_payment(market, selle
     wait_for(lambda: try_to_buy(buyer, seller).status, 200)
 
 
-@pytest.mark.skipif(not os.path.exists(previous_binary()), reason="needs the previous version")
-def test_a_warning_from_before_the_upgrade_stops_its_buyer():
-    with Node(program=previous_binary()) as node:
+def test_a_warning_from_before_the_upgrade_stops_its_buyer(previous):  # noqa: F811
+    with Node(program=previous) as node:
         market = Market(node.http, node.admin)
         seller, buyer = market.seller(), market.person()
         payment = warn_of_fraud(buyer, buyer.buy(seller.sell()))

@@ -109,9 +109,10 @@ def test_too_many_open_payments_are_refused_briefly_and_not_as_declines(seller, 
             assert refused.expect(429)["meta"]["reason"] == "open_payments"
             assert refused.json["retryable"] and int(refused.field("Retry-After")) <= 2
             assert "declined" not in refused.json["detail"]
+        buyer.cancel_checkout(pending.pop())
+        for key, listing in keys.items():
+            buy(buyer, listing, key=key).expect(201)
         for checkout in pending:
             buyer.cancel_checkout(checkout)
-    for key, listing in keys.items():
-        buy(buyer, listing, key=key).expect(201)
     statuses = Counter(one["status"] for one in buyer.api.get_all("/v1/checkouts"))
     assert statuses == {"cancelled": 20, "completed": 4}
