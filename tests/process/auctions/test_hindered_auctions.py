@@ -145,7 +145,7 @@ def test_a_bid_checks_the_delivery_and_has_a_total(seller, buyer):
     quote = buyer.api.get(f"/v1/quote?listing_id={item['id']}&amount=2000&country=DE").expect(200)
     assert quote["totals"]["total"] == euros(2490)
     buyer.api.post(f"/v1/listings/{item['id']}/bids?country=DE",
-                   {"maximum": euros(2000)}).expect(200)
+                   {"maximum": euros(2000), "listing_version": item["version"]}).expect(200)
 
 
 @pytest.mark.parametrize("ending", ["unpaid", "cancelled"])

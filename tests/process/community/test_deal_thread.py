@@ -4,6 +4,7 @@ from harness.erasure import PROMPT_DELETION, wait_until_erased
 from harness.parcels import Parcel
 from harness.pictures import encode, photograph, upload
 from harness.story import euros
+from harness.visitors import mail_of_type
 from harness.waiting import wait_until
 
 OPTIONS = PROMPT_DELETION | {"cluster.partitions": 4}
@@ -106,8 +107,7 @@ def test_sold_has_picture_pieces_earning_and_the_present_name_of_the_buyer(marke
     assert (sold["subject"], sold["image"]) == ("Sold: Tent", picture)
     assert sold["text"].startswith("Bea paid €90.00. Items: 2 × Tent. You get €")
     assert "Bea" not in str(sold["data"])
-    outbox = f"/sandbox/outbox/mail?to={sam.email}"
-    [mail] = wait_until(lambda: market.operator().get_all(outbox), "the e-mail is sent")
+    mail = mail_of_type(market, sam.email, "order.placed")
     assert sold["text"] in mail["text"] and f"/v1/media/{picture}" in mail["html"]
     bea.api.patch("/v1/me", {"display_name": "Beatrix"}).expect(200)
     assert notice(sam, "order.placed")["text"].startswith("Beatrix paid")

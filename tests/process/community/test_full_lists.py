@@ -3,6 +3,7 @@
 from harness.erasure import PROMPT_DELETION
 from harness.imports import listings, run_import
 from harness.payouts import wait_for
+from harness.safeguards import lift
 from harness.story import Market
 
 OPTIONS = PROMPT_DELETION | {"cluster.partitions": 2}
@@ -66,6 +67,7 @@ def test_full_blocks_drop_a_deleted_account(market, buyer):
 def test_a_conversation_behind_5000_newer_ones_is_blocked_and_searched(start_node):
     node = start_node({"cluster.partitions": 2})
     market = Market(node.http, node.admin)
+    lift(node, "contacts_per_day")
     seller, early = market.seller(), market.person("Eve")
     rows = "".join(f"Lamp {n},bikes,good,20,1\n" for n in range(100))
     run_import(seller, "title,category,condition,price,quantity\n" + rows, "?status=published")

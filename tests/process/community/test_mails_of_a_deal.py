@@ -4,6 +4,7 @@ from typing import Any
 
 from harness.parcels import Parcel
 from harness.story import Market, Person
+from harness.visitors import mails_after_sign_up
 from harness.waiting import wait_until
 
 
@@ -14,9 +15,8 @@ def mails_until(person: Person, *last_types: str) -> dict[str, str]:
         return person.api.get_all("/v1/notifications")
 
     def mails() -> list[dict[str, Any]]:
-        return operator.get_all(f"/sandbox/outbox/mail?to={person.email}")
+        return mails_after_sign_up(person.market, person.email)
 
-    operator = person.market.operator()
     wait_until(lambda: set(last_types) <= {one["type"] for one in notices()}, "the news arrive")
     due = sum("email" in one["channels"] for one in notices())
     wait_until(lambda: len(mails()) == due, "the mails are sent", show=mails)

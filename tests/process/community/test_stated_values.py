@@ -282,8 +282,10 @@ def return_label_and_a_silent_seller(s):
     s.act(s.bea, "confirm-receipt")
     s.ask_for_return(lines=ONE_PIECE)
     send_by = s.deadline()
-    s.send_with_label(s.bea, "return-label", "return", {})
+    scans = s.send_with_label(s.bea, "return-label", "return", {})
     s.expect(s.sam, "order.return_shipped", "refunded automatically", deadline_at=s.deadline())
+    s.operator.post(scans, {"kind": "delivered"}).expect(200)
+    wait_for(lambda: s.order()["labels"]["return"]["status"], "delivered")
     s.pass_time(14 * DAY + HOUR)
     for person in s.people:
         s.expect(person, "order.returned", "neither confirmed the arrival")
@@ -414,7 +416,7 @@ def restriction_and_deletion(s):
     change_market(s.node, duties={"notices": {"on": True}})
     moderator = s.market.staff("moderator").api
     case = moderator.post("/v1/admin/cases", {"target_id": s.sam.sell()["id"]}).expect(200)
-    decision = {"decision": "remove", "policy_ref": "fraud"}
+    decision = {"decision": "remove", "policy_ref": "fraud", "reference": "Section 7"}
     moderator.post_with_key(f"/v1/admin/cases/{case['id']}/decide", decision).expect(200)
     [issued] = wait_until(lambda: s.sam.api.get_all("/v1/restrictions"), "Sam has the reasons")
     s.expect(s.sam, "restriction.issued", deadline_at=issued["appeal_until"])

@@ -102,10 +102,12 @@ def test_extras_reach_invoices_and_books_but_are_no_sales(books: Books) -> None:
 
 def test_repeated_and_late_payments_give_one_benefit(books: Books) -> None:
     sam = books.seller
-    listing = sam.sell()
-    slow = buy(sam, body_of(listing, CARD_WITH_SECOND_STEP), "action_required")
-    late = buy(sam, body_of(listing, "pm_sandbox_bank_late"), "action_required")
-    silent = buy(sam, body_of(listing, "pm_sandbox_late_success"), "paying")
+    listing, closed = sam.sell(), sam.sell()
+    slow = buy(sam, body_of(closed, CARD_WITH_SECOND_STEP), "action_required")
+    buy(sam, body_of(closed), "failed")  # the first payment for it is still open
+    sam.change_status(closed, "close")
+    late = buy(sam, body_of(sam.sell(), "pm_sandbox_bank_late"), "action_required")
+    silent = buy(sam, body_of(sam.sell(), "pm_sandbox_late_success"), "paying")
     first = sam.api.post("/v1/extras", body_of(listing), key="once").expect(201)
     first = reaches(sam, first, status="granted")
     assert sam.api.post("/v1/extras", body_of(listing), key="once").expect(201)["id"] == first["id"]

@@ -7,6 +7,7 @@ import pytest
 
 from harness.advertising import advertise, send_file
 from harness.client import Client, fresh_key
+from harness.codes import add_app
 from harness.document import PROBLEM, document_of
 from harness.market import change_market
 from harness.node import Node
@@ -28,6 +29,7 @@ PREFIX = {"listings": "lst", "carts": "crt", "checkouts": "chk", "orders": "ord"
           "cases": "case", "support-tickets": "tkt",
           "payments": "pay", "refunds": "rfd",
           "questions": "qst"}
+LIFTED = ["forms_per_hour"]
 OPTIONS = {"questions.blocked_words": "spam", "backup.secret": "x" * 32, "backup.pause_ms": 9000}
 
 
@@ -190,6 +192,7 @@ def test_other_users_resources_are_not_found(prober, market, roles):
         "support-tickets": bea.api.post_with_key("/v1/support-tickets",
                                                  {"subject": "Help", "text": "Why?"}).expect(201),
     }
+    add_app(eve)
     market.operator().put(f"/admin/users/{eve.id}/roles", {"roles": roles}).expect(200)
     prober.person = eve
     # Addresses and sessions belong to the caller; a person's profile is public.

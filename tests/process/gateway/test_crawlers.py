@@ -16,10 +16,12 @@ import pytest
 from harness import pictures
 from harness.client import Client, fresh_key
 from harness.market import change_market
+from harness.safeguards import lift
 from harness.story import Market, bicycle, euros
 from harness.waiting import wait_until
 
 SITE = "https://shop.example"
+LIFTED = ["spam_holds"]  # a seller's listings share three photos
 OPTIONS = {"messaging.site_url": SITE + "/"}
 SELLERS, LISTINGS_EACH = 4, 1250
 CATEGORIES = ["bikes.city", "books", "garden.tools"]
@@ -245,6 +247,7 @@ APPAREL = {
 
 def test_the_feed_has_the_attributes_that_google_requires_of_clothes(start_node):
     node = start_node(OPTIONS)
+    lift(node, "spam_holds")
     market = Market(node.http, node.admin)
     seller, crawler = market.seller(), Crawler(market)
     photo = upload_photo(seller, 1)
@@ -263,6 +266,7 @@ def test_the_feed_has_the_attributes_that_google_requires_of_clothes(start_node)
 
 def test_the_feed_leaves_out_listings_that_can_only_be_picked_up(start_node):
     node = start_node(OPTIONS)
+    lift(node, "spam_holds")
     market = Market(node.http, node.admin)
     seller = market.seller()
     photo = upload_photo(seller, 1)

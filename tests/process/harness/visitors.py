@@ -14,6 +14,11 @@ def mails_to(market, email):
     return found
 
 
+def mails_after_sign_up(market, email):
+    """Leaves out the mail that asks a new account to verify its address."""
+    return [one for one in mails_to(market, email) if one["type"] != "contact.verify"]
+
+
 def mail_of_type(market, email, name):
     def found():
         return [one for one in mails_to(market, email) if one["type"] == name]

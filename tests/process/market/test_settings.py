@@ -7,6 +7,7 @@ import time
 import pytest
 from harness.backups import SECRET, Backups
 from harness.client import Client
+from harness.codes import add_app
 from harness.market import change_market, owner, setup_link
 from harness.node import run_program
 from harness.operating import run_with_options, start_three
@@ -42,6 +43,7 @@ def test_the_printed_link_makes_one_owner(node):
     first.api.post("/v1/market/owner", {"token": token}).expect(204)
     second.api.post("/v1/market/owner", {"token": token}).expect_problem(410, "gone")
 
+    add_app(first)
     first.api.get("/v1/admin/market/checklist").expect(200)
     second.api.get("/v1/admin/market/checklist").expect(403)
 

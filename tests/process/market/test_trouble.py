@@ -13,6 +13,7 @@ from harness.node import free_port
 from harness.operating import metric, start_three
 from harness.parcels import SENDER, Parcel
 from harness.payouts import earn, onboard, pay_out, wait_for
+from harness.safeguards import lift
 from harness.story import Market
 from harness.waiting import wait_until
 
@@ -180,7 +181,10 @@ def test_the_probes_of_a_healthy_market_write_nothing_and_send_no_mail(start_nod
 
 def test_https_and_the_second_factor_count_when_they_are_used(start_node):
     site = {"messaging.site_url": "https://shop.example", "http.trusted_proxies": "127.0.0.1"}
-    admin = owner(start_node(QUICK | site))
+    node = start_node(QUICK | site)
+    lift(node, "staff_second_factor")
+    market = Market(node.http, node.admin)
+    admin = market.give_role(market.person(), "administrator")
     proxied = {"X-Forwarded-Proto": "https", "X-Forwarded-For": "192.0.2.1"}
     assert step(admin, "https", Host="shop.example")["missing"] == ["https_not_seen"]
     assert step(admin, "https", **proxied)["missing"] == ["https_not_seen"]

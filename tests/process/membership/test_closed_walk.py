@@ -169,7 +169,7 @@ def test_outsiders_find_no_title_name_or_picture(club: Club, document: Document,
 
 def test_the_receipt_of_a_notice_does_not_quote_the_listing(club: Club) -> None:
     notice = notice_about(club.listing, "vera@example.org")
-    receipt = club.market.visitor().post_with_key("/v1/notices", notice).expect(201)
+    receipt = club.market.post_form("/v1/notices", notice).expect(201)
     mail = mail_of_type(club.market, "vera@example.org", "notice.received")
     assert MARK.lower() not in json.dumps([receipt, mail]).lower()
 

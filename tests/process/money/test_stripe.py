@@ -13,7 +13,6 @@ import pytest
 from stripe import TransferReversal, WebhookSignature
 
 from harness.books import verify
-from harness.codes import add_app
 from harness.fake_stripe import (
     API_KEY,
     LIVE_ON_LOOPBACK,
@@ -142,7 +141,6 @@ def test_the_server_replaces_only_the_webhooks_that_it_cannot_use(start_node):
         by_hand = set(stripe.endpoints)
         person = owner(start_node({"stripe.url": stripe.url, "cluster.partitions": 1,
                                    "messaging.site_url": "https://shop.example"}))
-        add_app(person)
         stripe.faults["event_destinations"] = lambda _: error(400, None, message="Too many.")
         assert "Too many." in str(connect()["findings"]) and by_hand <= set(stripe.endpoints)
         assert connect()["passed"]

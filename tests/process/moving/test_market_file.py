@@ -278,7 +278,7 @@ def test_an_address_that_is_taken_after_the_check_stops_the_import(node, market,
     path = write_market(tmp_path / "market.ndjson", large_market("late", 1500), "late")
     process = start_import(node, path)
     with held_at(process, "checking listings"):
-        market.visitor().post_with_key("/v1/auth/signup", {
+        market.post_form("/v1/auth/signup", {
             "email": "late7@example.org", "password": "correct horse battery",
             "display_name": "Early"}).expect(201)
     ended = finish_import(process)

@@ -4,11 +4,11 @@ import email
 import email.policy
 
 import pytest
-from harness.codes import add_app, confirm
+from harness.codes import confirm
 from harness.fake_stripe import FakeStripe
 from harness.mail_server import MailServer
 from harness.market import change_market, owner
-from harness.payouts import earn, wait_for
+from harness.payouts import deliver, wait_for
 from harness.story import Market, euros
 from harness.visitors import mail_of_type, mails_to, notice_about
 from harness.waiting import wait_until
@@ -33,9 +33,7 @@ def market(start_node, stripe):
 
 @pytest.fixture
 def olivia(market):
-    person = market.staff("administrator", "Olivia")
-    add_app(person)
-    return person
+    return market.staff("administrator", "Olivia")
 
 
 def rows_of(person, query=""):
@@ -65,7 +63,7 @@ def last_intent(stripe):
 
 def test_a_failed_refund_names_its_order_and_is_retried_by_two_people(market, stripe, olivia):
     seller, buyer, support = market.seller(), market.person(), market.staff("support")
-    order = earn(seller, buyer)
+    order = deliver(seller, buyer)
     body = {"order_id": order, "amount": euros(2000)}
     refund = seller.api.post_with_key("/v1/refunds", body).expect(201)
     stripe.fail_refund(wait_until(lambda: stripe.find("refund", status="succeeded"), "a refund")[0])
@@ -115,7 +113,7 @@ def test_a_fraud_warning_stops_the_parcel_until_it_is_dismissed(market, stripe, 
 
 def test_staff_read_and_complete_the_evidence(market, stripe, olivia):
     seller, buyer = market.seller(), market.person()
-    body = {"order_id": earn(seller, buyer), "amount": euros(2000)}
+    body = {"order_id": deliver(seller, buyer), "amount": euros(2000)}
     seller.api.post_with_key("/v1/refunds", body).expect(201)
     wait_until(lambda: stripe.find("refund"), "the refund")
     dispute = stripe.open_dispute(last_intent(stripe), amount=8000)

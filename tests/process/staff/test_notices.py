@@ -7,7 +7,7 @@ from harness.node import Node
 from harness.safeguards import lift
 from harness.shims import ShiftedClock
 from harness.story import Market
-from harness.visitors import link_in, mail_of_type, mails_to, notice_about
+from harness.visitors import link_in, mail_of_type, mails_after_sign_up, mails_to, notice_about
 from harness.waiting import wait_until
 
 DUTY = {"notices": {"on": True}}
@@ -128,8 +128,7 @@ def test_an_appeal_lifts_only_its_own_restriction(market):
         return [one["status"] for one in first.api.get_all(f"{account}/restrictions")]
 
     wait_until(lambda: statuses() == ["in_force", "ended"], "the ban replaces the suspension")
-    wait_until(lambda: len(mails_to(market, eve.email)) == 3,
-               "each has its mail, after the sign-up's")
+    wait_until(lambda: len(mails_after_sign_up(market, eve.email)) == 2, "each has its mail")
     objection = {"text": "They were sent."}
     follow(market, suspension, "/appeal", objection).expect(409)
     ban = link_in(mail_of_type(market, eve.email, "restriction.issued"))
