@@ -65,9 +65,10 @@ result<done> store_created_secret(const options& set, const option<std::string>&
 bool is_going_live(const options& set, const std::optional<directory_identity>& identity) {
   if (!has_live_payments(set)) return false;
   if (!identity) return set.join->empty();
-  const auto& payments = identity->market.payments;
+  const auto& market = identity->market;
   // The mode is missing after `cluster init`, and in data from before modes were recorded.
-  return payments.is_recorded() ? !payments.is_live() : identity->format == data_format;
+  if (!market.payments.is_recorded()) return market.first_format == data_format;
+  return !market.payments.is_live();
 }
 
 void add_live_defaults(options& set, entropy_port* entropy) {
