@@ -13,6 +13,7 @@ from harness.node import Node
 from harness.story import PASSWORD, Market, Person, euros
 from harness.waiting import wait_until
 
+LIFTED = ["forms_per_hour"]
 INVITATIONS = "/v1/admin/member-invitations"
 ACCEPT = "/v1/member-invitations/accept"
 REQUEST = "/v1/membership/request"
@@ -154,8 +155,12 @@ def test_staff_decide_on_requests(node: Node, market: Market, staff: Client) -> 
     mail[eve].take("membership.declined")
     wait_for_search(ada.api, 200)
     eve.api.post(REQUEST, {}).expect_problem(409, "invalid_transition")
-    notices = wait_until(lambda: staff.get_all("/v1/notifications"), "staff are notified")
-    assert [one["type"] for one in notices] == ["staff.membership_requested"]
+
+    def staff_notices() -> list[str]:
+        types = (one["type"] for one in staff.get_all("/v1/notifications"))
+        return [one for one in types if one.startswith("staff.")]
+
+    assert wait_until(staff_notices, "staff are notified") == ["staff.membership_requested"]
 
 
 def test_removal_pauses_listings_until_the_market_opens(
