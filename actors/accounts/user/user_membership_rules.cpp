@@ -36,8 +36,7 @@ decision<event> change_membership(state s, membership_changed e, instant now) {
 }
 
 /// Reports that the person was removed, or admitted again.
-void report_removal(const state& s, bool is_removed, const context& ctx,
-                    std::vector<effect>& effects) {
+void report_removal(const state& s, bool is_removed, std::vector<effect>& effects) {
   static_assert(consequences_of(hindrance::removal) == consequences_of(hindrance::suspension));
   // Unlike a suspension, the seller can end this pause once the market lets them list again.
   vacation::start pause;
@@ -121,7 +120,7 @@ result<decision<event>> handle(const state& s, const decide_membership& c, const
   record.status = c.status;
   auto d = change_membership(s, {.membership = record}, ctx.now);
   if (c.status == removed || membership_of(s).status == removed)
-    report_removal(s, c.status == removed, ctx, d.effects);
+    report_removal(s, c.status == removed, d.effects);
   return d;
 }
 

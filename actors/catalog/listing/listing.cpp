@@ -415,7 +415,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
     for (const auto& e : made->events) report_picture_uses(s, e, made->effects);
   if (made) report_hidden_pictures(s, *made);
   if (made) note_sale_price(s, c, ctx, *made);
-  if (made) add_news(s, ctx, *made);
+  if (made) add_news(s, *made);
   // Show the new price and stock to everybody who is looking at the listing.
   if (made && is_seen_by_everybody(s) &&
       std::any_of(made->events.begin(), made->events.end(), changes_view))

@@ -22,7 +22,7 @@ void note_occasions(state& s, const sale_terms& before) {
 
 namespace {
 
-send send_news(const state& s, const context& ctx) {
+send send_news(const state& s) {
   news latest{.version = s.version,
               .is_on_sale = s.phase == phase::published,
               .title = s.details.title.value,
@@ -45,16 +45,16 @@ bool may_be_news(const state& s, const event& e) {
 
 }  // namespace
 
-result<decision<event>> handle(const state& s, const set_watched& c, const context& ctx) {
+result<decision<event>> handle(const state& s, const set_watched& c, const context&) {
   decision<event> d;
   if (c.number <= s.watching.number) return d;
   d.events.push_back(watching_noted{c});
   // The listing may have changed since the first person has seen it.
-  if (c.is_watched) d.effects.push_back(send_news(s, ctx));
+  if (c.is_watched) d.effects.push_back(send_news(s));
   return d;
 }
 
-void add_news(const state& s, const context& ctx, decision<event>& made) {
+void add_news(const state& s, decision<event>& made) {
   if (!s.watching.is_watched ||
       std::ranges::none_of(made.events, [&](const event& e) { return may_be_news(s, e); }))
     return;
@@ -62,7 +62,7 @@ void add_news(const state& s, const context& ctx, decision<event>& made) {
   for (const auto& e : made.events) listing::apply(after, e);
   if (after.occasions != s.occasions || after.phase != s.phase ||
       after.details.price != s.details.price)
-    made.effects.push_back(send_news(after, ctx));
+    made.effects.push_back(send_news(after));
 }
 
 }  // namespace resalehub::listing

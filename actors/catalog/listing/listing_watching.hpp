@@ -19,6 +19,6 @@ void note_occasions(state& s, const sale_terms& before);
 result<decision<event>> handle(const state& s, const set_watched& c, const context& ctx);
 
 /// Adds the news for the watchers to a decision, if there are watchers and news.
-void add_news(const state& s, const context& ctx, decision<event>& made);
+void add_news(const state& s, decision<event>& made);
 
 }  // namespace resalehub::listing

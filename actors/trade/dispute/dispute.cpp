@@ -383,7 +383,7 @@ void close_if_final(draft& d) {
   if (d.s.resolution && d.s.may_appeal.empty()) d.add(became_final{});
 }
 
-order::command outcome_for_order(const state& s, const context& ctx) {
+order::command outcome_for_order(const state& s) {
   if (!s.resolution) return order::end_dispute{};
   const auto& what = s.resolution->remedy;
   // Only a decision passes the seller's credit: two accomplices could agree, or miss a deadline.
@@ -402,12 +402,11 @@ order::command outcome_for_order(const state& s, const context& ctx) {
   return order::end_dispute{};
 }
 
-void add_effects_of_change(const state& before, const state& s, const context& ctx,
-                           std::vector<effect>& effects) {
+void add_effects_of_change(const state& before, const state& s, std::vector<effect>& effects) {
   if (expiry_of(s) != expiry_of(before)) effects.push_back(deadline_timer(s));
   // A late report sends the outcome again. The order ignores that, because it is not disputed then.
   if (has_ended(s) && !s.reported.is_chargeback_open)
-    effects.push_back(send_to(s.details.order_id, outcome_for_order(s, ctx)));
+    effects.push_back(send_to(s.details.order_id, outcome_for_order(s)));
   for (const auto& side : {s.details.buyer.id, s.details.seller.id})
     effects.push_back(push_types::dispute_updated.of_new_state(user_channel(side)));
 }
@@ -451,7 +450,7 @@ static result<decision<event>> decide_command(const state& s, const command& c,
     return *std::move(why);
   if (!d.made.events.empty() && d.s.phase != phase::absent) {
     close_if_final(d);
-    add_effects_of_change(s, d.s, ctx, d.made.effects);
+    add_effects_of_change(s, d.s, d.made.effects);
     alert_staff_of_change(s, d);
   }
   return std::move(d.made);

@@ -186,8 +186,9 @@ handler_result save_settings(request_context& context, const market::market_sett
   if (!document.paid_clicks) document.paid_clicks = latest.document.paid_clicks;
   // Going back neither repeats nor withdraws an announcement.
   if (restored) document.next_fees = latest.document.next_fees;
-  if (auto& guards = document.safeguards; guards && guards->currency == document.currency &&
-                                          !has_format<10>(ports.entities.cluster_format()))
+  if (auto& guards = document.safeguards;
+      guards && guards->currency.value_or(currency{}) == document.currency &&
+      !has_format<10>(ports.entities.cluster_format()))
     guards->currency.reset();
   CO_TRY_VOID(check_changes(context, document, latest.document));
   market::save command{.document = document,

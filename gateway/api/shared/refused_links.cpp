@@ -1,6 +1,7 @@
 // Defines `refusing_links` of strangers.hpp.
 
 #include "base/encoding/json.hpp"
+#include "base/encoding/json_write.hpp"
 #include "gateway/api/shared/strangers.hpp"
 
 namespace resalehub {
@@ -31,7 +32,8 @@ void find_refused_links(const loop_state& loop, const std::string& json, const s
 
 std::optional<problem> check_body_has_no_link(const request_context& context) {
   if (!holds_spam(context.loop) || !author_of(context).is_newcomer()) return {};
-  const auto body = context.row.handler.body->canonical(context.parsed_body.get());
+  std::string body;
+  json_text::write_value(body, context.parsed_body.get(), *context.row.handler.body->layout);
   if (links_in(context.loop, body, link_kind::well_known).empty()) return {};
   problem refusal{code::content_blocked,
                   "A new account cannot send a web address here. Leave it out."};

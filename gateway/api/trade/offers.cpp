@@ -68,6 +68,7 @@ handler_result make_bundle_offer(request_context& context, const offer::bundle_b
 
 /// The other side may have made a new proposal since the caller has read the offer.
 handler_result accept_offer(request_context& context) {
+  context.replay_if_refused<offer::accept>();
   if (!context.expected_version)
     co_return problem{code::version_required,
                       "Send the `version` of the offer that you have seen as If-Match, such as "
