@@ -43,7 +43,7 @@ def test_a_mail_in_flight_ends_at_its_old_server(start_node: StartNode,
     with MailServer(tmp_path) as old, MailServer(tmp_path / "new") as new:
         new.SMTP_kwargs["tls_context"] = old.SMTP_kwargs["tls_context"]
         node = start_node(services.options_for(old))
-        api, market = services.owner_with_factor(node).api, Market(node.http, node.admin)
+        api, market = owner(node).api, Market(node.http, node.admin)
         first, second = market.person(), market.person()
         services.connect(api, "mail", services.mail_form(old))
         services.wait_until_applied(node.log_text)
@@ -67,7 +67,7 @@ def test_pages_and_routes_follow_the_payment_provider(start_node: StartNode) -> 
         node = start_node(LOOPBACK | LIVE_ON_LOOPBACK | {
             "stripe.url": stripe.url, "http.threads": 1,
             "messaging.site_url": "https://shop.example"})
-        api, form = services.owner_with_factor(node).api, services.stripe_form(stripe)
+        api, form = owner(node).api, services.stripe_form(stripe)
         services.connect(api, "stripe", form | {"payment_methods": ["card"]})
         end = "/v1/admin/market/trial/end"
         wait_until(lambda: api.post(end, {"target": "live"}).status < 300, "the trial ends")
@@ -87,7 +87,7 @@ def test_pages_and_routes_follow_the_payment_provider(start_node: StartNode) -> 
 
 def test_a_sign_in_does_not_outlast_its_provider(start_node: StartNode) -> None:
     node = start_node(LOOPBACK)
-    api, market = services.owner_with_factor(node).api, Market(node.http, node.admin)
+    api, market = owner(node).api, Market(node.http, node.admin)
     with running_provider(node) as old, running_provider(node) as new:
         form = {"name": "ID", "issuer": old, "client_id": "shop", "client_secret": "open: sesame+"}
         wrong = form | {"client_secret": "wrong"}
@@ -106,7 +106,7 @@ def test_a_sign_in_does_not_outlast_its_provider(start_node: StartNode) -> None:
 def test_a_check_repeats_no_text_of_the_server(start_node: StartNode,
                                                tmp_path: pathlib.Path) -> None:
     with MailServer(tmp_path) as mail, Receiver() as server:
-        api = services.owner_with_factor(start_node(services.options_for(mail))).api
+        api = owner(start_node(services.options_for(mail))).api
         mail.refusals = ["554 Foreign words"]
         server.behaviour = respond_with(403, body=b"<Code>Foreign words</Code>")
         for service, form, status in (
@@ -123,7 +123,7 @@ def test_the_old_bucket_gets_backups_until_the_new_one_is_rehearsed(start_node: 
         pictures, old, new = (stack.enter_context(contextlib.closing(s3.Bucket(f"moving-{name}")))
                               for name in ("pictures", "old", "new"))
         node = start_node(LOOPBACK | OFTEN | pictures.options)
-        api = services.owner_with_factor(node).api
+        api = owner(node).api
         services.connect(api, "backups", services.bucket_form(old))
         wait_until(lambda: overview(api)["count"] > 0, "the first backup", pause=0.2)
         services.connect(api, "backups", services.bucket_form(new))
@@ -157,7 +157,7 @@ def test_the_old_bucket_gets_backups_until_the_new_one_is_rehearsed(start_node: 
 def test_a_backup_follows_a_restart_at_once(start_node: StartNode) -> None:
     with contextlib.closing(s3.Bucket("interrupted")) as bucket:
         node = start_node(LOOPBACK | OFTEN | {"backup.interval_ms": 86_400_000})
-        api = services.owner_with_factor(node).api
+        api = owner(node).api
         services.connect(api, "backups", services.bucket_form(bucket))
         wait_until(lambda: overview(api)["count"] == 1, "the first backup", pause=0.2)
         node.stop()

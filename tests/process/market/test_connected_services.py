@@ -13,13 +13,13 @@ from harness import fake_sendcloud, s3
 from harness.backups import Backups
 from harness.client import Client
 from harness.cluster import Cluster
-from harness.codes import add_app, with_password
+from harness.codes import with_password
 from harness.fake_stripe import LIVE_ON_LOOPBACK, FakeStripe
 from harness.mail_server import USER, MailServer
 from harness.market import owner
 from harness.node import Node, run_program
 from harness.receiver import Receiver
-from harness.story import Market, Person
+from harness.story import Market
 from harness.waiting import wait_until
 
 PATH = "/v1/admin/market/connections"
@@ -74,12 +74,6 @@ def stripe_form(stripe: FakeStripe) -> Json:
     return {"publishable_key": stripe.publishable_key, "secret_key": stripe.key}
 
 
-def owner_with_factor(node: Node) -> Person:
-    person: Person = owner(node)
-    add_app(person)
-    return person
-
-
 def connect(api: Client, service: str, form: Json) -> Json:
     outcome: Json = api.put(f"{PATH}/{service}", form).expect(200)
     assert outcome["check"]["passed"], outcome
@@ -119,7 +113,7 @@ def test_no_credential_is_shown_or_stored_in_clear_and_a_restore_needs_the_sheet
         }
         tracing = {"otlp.url": traces.url(), "otlp.sample_bp": 10_000, "log.level": "debug"}
         node = start_node(options_for(mail) | urls | tracing)
-        api = owner_with_factor(node).api
+        api = owner(node).api
         labels = {"public_key": fake_sendcloud.PUBLIC_KEY, "secret_key": fake_sendcloud.SECRET}
         responses = [
             failure_of(api, "mail", mail_form(mail) | {"password": "MarkedTypo"}),
@@ -176,7 +170,7 @@ def test_no_credential_is_shown_or_stored_in_clear_and_a_restore_needs_the_sheet
     assert find(sheet["credentials_key"]) == [str(node.data / "keys" / "connections")]
 
     with restored:
-        api = owner_with_factor(restored).api
+        api = owner(restored).api
         assert shown(api, "mail")["status"] == "key_missing"
         api.post(KEY_PATH, {"credentials_key": "0" * 64}).expect_problem(422, "validation_failed")
         api.post(KEY_PATH, {"credentials_key": sheet["credentials_key"].upper()}).expect(204)
@@ -186,7 +180,7 @@ def test_no_credential_is_shown_or_stored_in_clear_and_a_restore_needs_the_sheet
 def test_a_session_without_the_second_factor_changes_nothing(
     start_node: StartNode, mail: MailServer
 ) -> None:
-    stolen = with_password(owner_with_factor(start_node(options_for(mail))))
+    stolen = with_password(owner(start_node(options_for(mail))))
     for refused in (
         stolen.put(f"{PATH}/mail", mail_form(mail)),
         stolen.post(f"{PATH}/backups/remove"),
@@ -200,7 +194,7 @@ def test_another_destination_waits_and_is_announced_through_the_old_one(
     start_node: StartNode, mail: MailServer
 ) -> None:
     node = start_node(options_for(mail))
-    api = owner_with_factor(node).api
+    api = owner(node).api
     assert not connect(api, "mail", mail_form(mail))["waits"]
     wait_until_applied(node.log_text)
     assert not connect(api, "mail", mail_form(mail))["waits"]
@@ -229,7 +223,7 @@ def test_another_destination_waits_and_is_announced_through_the_old_one(
 def test_options_lock_their_service_and_a_first_entry_waits_after_the_trial(
     start_node: StartNode, mail: MailServer, bucket: s3.Bucket
 ) -> None:
-    api = owner_with_factor(
+    api = owner(
         start_node(options_for(mail) | mail.options | {"payments.provider": "none"})
     ).api
     api.put(f"{PATH}/mail", mail_form(mail)).expect_problem(409, "invalid_transition")
@@ -244,7 +238,7 @@ def test_addresses_from_the_browser_reach_no_private_network(
     start_node: StartNode, mail: MailServer
 ) -> None:
     node = start_node(options_for(mail))
-    api = owner_with_factor(node).api
+    api = owner(node).api
     connect(api, "mail", mail_form(mail))
     node.stop()
     connections = len(mail.connections)
@@ -271,7 +265,7 @@ def test_stripe_waits_for_its_mode_and_then_takes_only_keys_of_its_account(
 ) -> None:
     with FakeStripe() as stripe:
         node = start_node(options_for(mail) | LIVE_ON_LOOPBACK | {"stripe.url": stripe.url})
-        api = owner_with_factor(node).api
+        api = owner(node).api
         connect(api, "stripe", stripe_form(stripe))
         endpoints = set(stripe.endpoints)
         connect(api, "stripe", {"publishable_key": stripe.publishable_key, "countries": ["DE"]})
@@ -296,7 +290,7 @@ def test_stripe_waits_for_its_mode_and_then_takes_only_keys_of_its_account(
 
 def test_the_key_reaches_every_node_also_one_that_joins_later(mail: MailServer) -> None:
     with Cluster(2, options_for(mail), partitions=2) as cluster:
-        token = owner_with_factor(cluster[0]).api.token
+        token = owner(cluster[0]).api.token
         connect(Client(cluster[0].http, token), "mail", mail_form(mail))
         cluster.add()
         clients = [Client(one.http, token) for one in cluster.members]

@@ -6,6 +6,7 @@ import pytest
 from harness import fake_sendcloud, s3
 from harness.fake_stripe import LIVE_ON_LOOPBACK, FakeStripe
 from harness.mail_server import MailServer
+from harness.market import owner
 from harness.payouts import wait_for
 from harness.story import Market
 from harness.waiting import wait_until
@@ -16,7 +17,6 @@ from market.test_connected_services import (
     failure_of,
     mail_form,
     options_for,
-    owner_with_factor,
     stripe_form,
     wait_until_applied,
 )
@@ -37,7 +37,7 @@ def stripe():
 
 
 def test_a_refused_form_changes_nothing_at_stripe(start_node, mail, stripe):
-    api = owner_with_factor(start_node(options_for(mail) | {"stripe.url": stripe.url})).api
+    api = owner(start_node(options_for(mail) | {"stripe.url": stripe.url})).api
     connect(api, "stripe", stripe_form(stripe))
     before = set(stripe.endpoints)
     for name in before:
@@ -54,7 +54,7 @@ def test_a_refused_form_changes_nothing_at_stripe(start_node, mail, stripe):
 def test_the_watch_notices_disabled_charges(start_node, stripe):
     node = start_node(QUICK | stripe.node_options())
     stripe.deliver_to(node.http)
-    olivia = owner_with_factor(node)
+    olivia = owner(node)
     stripe.platform["charges_enabled"] = False
     wait_until(lambda: "Activate" in banners(olivia).get("payment_provider", ""), "a banner", 20)
 
@@ -63,7 +63,7 @@ def test_sendclouds_webhook_for_another_shop_stays_unless_the_owner_agrees(start
     with fake_sendcloud.FakeSendcloud() as carrier:
         carrier.integration |= {"webhook_active": True, "webhook_url": "https://old.example/hook"}
         urls = {"sendcloud.url": carrier.url, "sendcloud.points_url": carrier.url}
-        api = owner_with_factor(start_node(options_for(mail) | urls)).api
+        api = owner(start_node(options_for(mail) | urls)).api
         form = {"public_key": fake_sendcloud.PUBLIC_KEY, "secret_key": fake_sendcloud.SECRET}
         assert "webhook" in str(connect(api, "sendcloud", form)["check"]["findings"])
         assert carrier.integration["webhook_url"] == "https://old.example/hook"
@@ -73,7 +73,7 @@ def test_sendclouds_webhook_for_another_shop_stays_unless_the_owner_agrees(start
 
 def test_backups_are_unproved_until_their_sheet_is_confirmed(start_node, mail):
     with contextlib.closing(s3.Bucket("sheet")) as bucket:
-        olivia = owner_with_factor(start_node(options_for(mail)))
+        olivia = owner(start_node(options_for(mail)))
         sheet = connect(olivia.api, "backups", bucket_form(bucket))["recovery_sheet"]
         wait_until(lambda: "no_recovery_sheet" in step(olivia, "backups")["unproved"], "a demand")
         path = "/v1/admin/market/recovery-sheet/confirm"
@@ -86,20 +86,20 @@ def test_a_bucket_that_keeps_versions_gets_a_warning(start_node, mail):
     with contextlib.closing(s3.Bucket("versions")) as bucket:
         versioning = "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>"
         assert bucket.moto.put("/versions?versioning", data=versioning).status_code == 200
-        api = owner_with_factor(start_node(options_for(mail))).api
+        api = owner(start_node(options_for(mail))).api
         assert "lifecycle" in str(connect(api, "backups", bucket_form(bucket))["check"])
 
 
 @pytest.mark.parametrize("port", [2465, 2525, 2587])
 def test_the_form_takes_the_ports_that_hosting_companies_leave_open(start_node, port):
-    api = owner_with_factor(start_node()).api
+    api = owner(start_node()).api
     form = {"host": "127.0.0.1", "port": port, "from": "shop@example.org"}
     assert "/port" not in str(api.put(f"{PATH}/mail", form).json)
 
 
 def test_a_broken_mail_login_is_mended_without_the_wait(start_node, mail, monkeypatch):
     node = start_node(options_for(mail))
-    api = owner_with_factor(node).api
+    api = owner(node).api
     connect(api, "mail", mail_form(mail))
     wait_until_applied(node.log_text)
     monkeypatch.setattr("harness.mail_server.USER", "new@mail.example")
@@ -109,7 +109,7 @@ def test_a_broken_mail_login_is_mended_without_the_wait(start_node, mail, monkey
 def test_a_market_of_ads_adds_its_first_mail_server_and_stripe_at_once(start_node, mail, stripe):
     node = start_node(options_for(mail) | LIVE_ON_LOOPBACK
                       | {"stripe.url": stripe.url, "cluster.partitions": 2})
-    olivia, market = owner_with_factor(node), Market(node.http, node.admin)
+    olivia, market = owner(node), Market(node.http, node.admin)
     end_trial(olivia, node, "none").expect(202)
     wait_for_mode(olivia, [node], "none")
     listing = market.seller().sell()

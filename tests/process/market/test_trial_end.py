@@ -14,7 +14,7 @@ from harness import books
 from harness.auctions import bid, start_auction, wait_for_auction
 from harness.backups import SECRET, Backups
 from harness.client import Client
-from harness.codes import add_app, confirm
+from harness.codes import confirm
 from harness.fake_stripe import LIVE_ON_LOOPBACK, TEST_KEY, FakeStripe
 from harness.journal import check_journal
 from harness.market import change_market
@@ -38,7 +38,6 @@ def stripe() -> Iterator[FakeStripe]:
 
 def make_owner(node: Node) -> Person:
     owner: Person = Market(node.http, node.admin).staff("administrator")
-    add_app(owner)
     return owner
 
 
@@ -117,7 +116,7 @@ def test_one_node_goes_live_and_stays_live(start_node: StartNode, stripe: FakeSt
     wait_until(lambda: read_trial(owner, node)["to_remove"]["orders"] == 1, "the order is counted")
     assert obstacles(owner, node) == {"live": "no_keys", "test": "no_keys", "none": None}
     assert "has no keys" in end_trial(owner, node, "live").expect(409)["detail"]
-    without_factor = end_trial(market.staff("administrator"), node, "none")
+    without_factor = end_trial(market.give_role(market.person(), "administrator"), node, "none")
     assert without_factor.expect(403)["code"] == "second_factor_required"
     backups = Backups(tmp_path)
     backups.create(node)
@@ -145,7 +144,7 @@ def test_one_node_goes_live_and_stays_live(start_node: StartNode, stripe: FakeSt
 
     backups.create(node)
     with backups.restore(options=options) as restored:
-        assert read_trial(owner, restored)["payment_mode"] == "live"
+        assert "payment mode: stripe in live mode" in run_with_options(restored, "doctor")[1]
         assert "no_payment_keys" in restored.log_text()
     joined = start_node(options | member_options(2, node))
     assert read_trial(owner, joined)["payment_mode"] == "live"
@@ -164,6 +163,8 @@ def test_a_second_trial_with_test_keys_outlasts_a_recovery(start_node: StartNode
         status, printed = run_with_options(node, "cluster", "recover")
         assert status == 0, printed
         assert has_card_form(node.start(), stripe)
+        owner.sign_in_again()
+        owner.api.get(TRIAL).expect(200)  # proves the second factor of the new session
         assert obstacles(owner, node) == {"live": "no_keys", "none": "unconfirmed_restore"}
 
         Client(node.admin).post("/admin/restore/confirm").expect(200)
