@@ -110,6 +110,8 @@ def test_everything_is_lost_under_load_and_restored_to_a_chosen_time(location, t
     with concurrent.futures.ThreadPoolExecutor(3) as threads:
         buyers = [threads.submit(keep_buying, one) for one in nodes]
         try:
+            wait_until(lambda: purchases, "people buy", 60,
+                       show=lambda: [one.exception() for one in buyers if one.done()])
             wait_for_backup_after(backups, time.time())
             erase(erased_before, nodes[0].admin)
             if server:

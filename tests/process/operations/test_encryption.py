@@ -2,6 +2,7 @@
 
 import secrets
 
+from harness.backups import signed_in
 from harness.client import Client
 from harness.erasure import Canaries
 from harness.node import Node, free_port, run_program
@@ -113,5 +114,5 @@ def test_a_restored_node_and_a_joining_node_write_nothing_plain(start_node, tmp_
     assert canary.found_in_files(restored.data) == set()
     with restored:
         joined = start_node(encrypted(NEW) | {"node.name": "n2", "join": f"127.0.0.1:{port}"})
-        assert_serves(joined, person)
+        assert signed_in(joined, person).get("/v1/me").expect(200)["email"] == person.email
         assert canary.found_in_files(joined.data) == set()
