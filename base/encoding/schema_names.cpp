@@ -12,7 +12,7 @@ struct pinned_name {
 };
 
 /// Add a row when you rename or move a published type, or when its C++ name would tell a client
-/// too little. test_compatibility.py fails if a name of the previous release has changed.
+/// too little. `./test compatibility` fails if a name of the latest release has changed.
 constexpr pinned_name pinned_names[] = {
     {"books::book_side", "books_side"},
     {"connections::service", "connection_service"},

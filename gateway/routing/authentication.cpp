@@ -28,7 +28,7 @@ problem session_revoked_problem() {
 /// restored moment can name the number of a newer one.
 bool is_token_of(const session_claims& claims, const user::session_validity& found) {
   if (claims.is_api_key != found.rights.is_api_key()) return false;
-  // A ticket has no time of issue, and a node of the previous version reports none.
+  // A ticket has no time of issue, and an unknown session has no start.
   if (claims.issued_at == instant{} || !found.created_at) return true;
   if (claims.is_api_key) return claims.issued_at == *found.created_at;
   // An access token has whole seconds.

@@ -21,6 +21,7 @@ NAMES = [
     (r"(resalehub[\w -]*) is missing", r"command \1"),
     (r"(resalehub[\w -]*): (argument \d+|\S+) .*", r"flag \1 \2"),
     (r"((?:option|metric|schema|event) [^\s:]+).*", r"\1"),
+    (r"(\w+): ([\w.]+)(?:: (\S*))? .*", r"message \1 \2\3"),
 ]
 # No line excuses a change of what people wrote, or of the records of trade and money.
 KEPT = re.compile(
@@ -32,7 +33,8 @@ KEPT = re.compile(
 
 def read_lines() -> list[tuple[str, str]]:
     """Returns the pattern and the sentence of each break."""
-    rows = (line.partition("\t") for line in FILE.read_text().splitlines())
+    lines = FILE.read_text().splitlines() if FILE.exists() else []
+    rows = (line.partition("\t") for line in lines)
     return [
         (pattern.strip(), sentence)
         for pattern, _, sentence in rows

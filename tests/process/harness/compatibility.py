@@ -21,7 +21,8 @@ def assert_none(changes):
 # These fields must exist, but their values belong to the request or the process, not to the market.
 VOLATILE_FIELDS = {"next_cursor", "index_seq", "last_used_at", "now"}
 # A later release may add events to an entity or a feed, for example when it migrates data.
-GROWING_FIELDS = {"version", "lag"}
+# A restore and a sign-in add notifications.
+GROWING_FIELDS = {"version", "lag", "unread"}
 
 
 def lost_values(old, new, place=""):

@@ -74,7 +74,10 @@ def add_second_factor(node, staff):
 
 def lost_entities(release, node):
     operator = Client(node.admin)
+    staff = release.market["people"]["staff"]["session"]["user"]["id"].removeprefix("usr")
     for entity, old in release.entities.items():
+        if gets_safeguards(release) and entity.endswith(staff):  # the account gets its notices
+            old = {name: old[name] for name in ("kind", "events", "past")}
         new = releases.read_entity(operator, entity)
         yield from compatibility.lost_values(old, new, f"{old['kind']} {entity}: ")
 
@@ -186,10 +189,10 @@ def continue_market(stored, node, people, is_restored):
     room = {"id": stored["room"]}
     last = buyer.messages(room)[-1]["seq"]
     assert buyer.send_message(room, "Still there?")["seq"] == last + 1
+    if stored["data_format"] >= 9:  # first, because its fraud warning stops the buyer's purchases
+        continue_format_9(stored, node, seller, is_restored)
     if stored["data_format"] >= 8:
         continue_format_8(stored, node, seller, buyer, is_restored)
-    if stored["data_format"] >= 9:
-        continue_format_9(stored, node, seller, is_restored)
 
     with Receiver() as receiver:
         endpoint = f"/v1/webhook-endpoints/{stored['webhook']['id']}"

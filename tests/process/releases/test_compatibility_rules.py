@@ -206,6 +206,7 @@ def test_an_open_response_must_stay_open_and_keep_its_values(path, value, expect
     ("resalehub ctl drain is missing", "command resalehub ctl drain"),
     ("resalehub ctl format: --open is missing", "flag resalehub ctl format --open"),
     ("metric resalehub_ready is missing", "metric resalehub_ready"),
+    ("live: server.gap: .data.to can now be null", "message live server.gap.data.to"),
 ])
 def test_a_change_has_the_name_that_its_line_in_the_list_of_breaks_matches(change, name):
     assert breaks.name_of(change) == name

@@ -12,9 +12,9 @@ from harness.chat_load import Background, ChatLoad
 from harness.client import Client, fresh_key
 from harness.cluster import Cluster
 from harness.cluster_client import ClusterClient
+from harness.live import Live
 from harness.load import LONG_TOKENS, Load
 from harness.node import Node, binary, free_port, previous_binary, run_program
-from harness.proof_of_work import header_of, solve
 from harness.story import CARD, PASSWORD, Market, RetryingMarket, bicycle
 from harness.waiting import wait_until
 from operations.test_backup import OPTIONS, Backups
@@ -26,6 +26,8 @@ def previous(monkeypatch):
     which allows new fields and values."""
     monkeypatch.setattr(document, "known", {})
     monkeypatch.setattr(document, "closed", lambda part: part)
+    for name in "checker", "make_checker":  # no one document describes both versions' live messages
+        monkeypatch.setattr(Live, name, None)
     if not os.path.exists(previous_binary()):
         pytest.skip("the previous version is not built: run ./test upgrade")
     return previous_binary()
@@ -49,29 +51,28 @@ class Trader(Background):
         self.addresses = [one.http for one in cluster.members]
         self.person = cluster[0].market().seller()
         self.seller = ClusterClient(self.addresses, self.person.api.token)
+        self.buyer = ClusterClient(self.addresses, cluster[0].market().person().api.token)
         self.orders = []
 
-    def sign_up(self):
-        visitor = ClusterClient(self.addresses)
+    def next_buyer(self):
+        """Keeps the last buyer once the safeguards ask for a proof of work, which takes long."""
         body = {"display_name": "Bea", "email": f"{fresh_key()}@example.org", "password": PASSWORD}
-        response = visitor.call("POST", "/v1/auth/signup", body, fresh_key())
-        if response.is_problem(403, "work_required"):
-            visitor.fields |= header_of(solve(visitor.call("GET", "/v1/challenge").expect(200)))
-            response = visitor.call("POST", "/v1/auth/signup", body, fresh_key())
-        return ClusterClient(self.addresses, response.expect(201)["access_token"])
+        response = ClusterClient(self.addresses).call("POST", "/v1/auth/signup", body, fresh_key())
+        if not response.is_problem(403, "work_required"):
+            self.buyer = ClusterClient(self.addresses, response.expect(201)["access_token"])
+        return self.buyer
 
     def step(self):
         def post(client, path, **body):
             return client.call("POST", f"/v1/{path}", body or None, fresh_key()).expect(200, 201)
 
-        buyer, name = self.sign_up(), f"Blue bicycle {len(self.orders)}"
+        buyer, name = self.next_buyer(), f"Blue bicycle {len(self.orders)}"
         listing = post(self.seller, "listings", **bicycle(title=name, description=name))["id"]
         post(self.seller, f"listings/{listing}/publish")
         for path in ("/v1/search?q=bicycle", "/v1/listings", "/v1/notifications"):
             self.seller.call("GET", path).expect(200)
-        checkout = post(buyer, "checkouts", listing_id=listing, quantity=1)
-        [order] = post(buyer, f"checkouts/{checkout['id']}/complete", payment_method=CARD,
-                       expected_total=checkout["totals"]["total"])["order_ids"]
+        checkout = post(buyer, "checkouts", listing_id=listing, quantity=1)["id"]
+        [order] = post(buyer, f"checkouts/{checkout}/complete", payment_method=CARD)["order_ids"]
         post(self.seller, f"orders/{order}/ship", carrier="DHL")
         post(buyer, f"orders/{order}/confirm-receipt")
         for one in (buyer, self.seller):
@@ -175,7 +176,7 @@ def open_the_gate_and_enrol(cluster, new, everybody):
                                             "reset-second-factor", without_mail.person.email))
     for one in everybody:
         one.expect_only_the_app_to_admit()
-    assert market.operator().get("/admin/market").expect(200)["safeguards"]["on"]
+    assert market.visitor().get("/v1/market/storefront").expect(200)["safeguards"]["on"]
 
 
 def test_a_rolling_upgrade_and_its_rollback_lose_no_request(previous, figure):
@@ -233,10 +234,14 @@ def test_a_backup_of_the_previous_version_is_restored(previous, start_node, monk
         patch.setenv("RESALEHUB_BINARY", previous)
         backups.create(node)
     with backups.restore() as restored:
-        Client(restored.http, buyer.api.token).get(f"/v1/orders/{order}").expect(200)
+        clients = {}
+        for person in buyer, seller:  # a restore ends all sessions
+            person.market = Market(restored.http)
+            _, clients[person] = person.log_in()
+        clients[buyer].get(f"/v1/orders/{order}").expect(200)
         releases.confirm_restore(restored)
-        assert made == [Client(restored.http, who.api.token).call("POST", path, body, "once")
-                        .expect(201)["id"] for who, path, body in keyed]
+        assert made == [clients[who].call("POST", path, body, "once").expect(201)["id"]
+                        for who, path, body in keyed]
         current, newest = formats_of(restored)
         assert current == newest
         books.verify(restored.admin)

@@ -50,9 +50,6 @@ class Office:
         """Refunds each listed charge as soon as its money has arrived."""
         if not self.records.restores:
             return
-        # Version 0.4.0 lists nothing.
-        if self.fleet.call("GET", "/admin/restore/findings").status == 404:
-            return
         for finding in self.fleet.get_all("/admin/restore/findings"):
             self.records.restores[-1].findings[finding["subject_id"]] = finding["kind"]
             if finding["kind"] == "charge_without_order" and finding["needs_person"]:
