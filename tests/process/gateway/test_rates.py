@@ -48,15 +48,9 @@ def test_chat_is_limited_per_user_not_per_room(market, seller, buyer):
     seller.send_message(rooms[0], "I am another person.")
 
 
-def test_opening_rooms_is_limited(seller):
-    ada = Market(seller.market.http).person("Ada")
-    listings = [seller.sell() for _ in range(5)]
-    first = listings[-1]
-    assert refused_at(lambda: ada.api.post_with_key(
-        "/v1/rooms", {"listing_id": listings.pop()["id"]}), 4) == 3
-    # This room exists, so the limit does not apply.
-    room = ada.api.post_with_key("/v1/rooms", {"listing_id": first["id"]})
-    assert room.expect(200)["context"]["listing_id"] == first["id"]
+def test_opening_support_tickets_is_limited(seller):
+    ticket = {"subject": "Help", "text": "Why?"}
+    assert refused_at(lambda: seller.api.post_with_key("/v1/support-tickets", ticket), 4) == 3
 
 
 def test_responses_contain_the_remaining_limit(buyer):

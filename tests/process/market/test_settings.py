@@ -183,7 +183,7 @@ def test_the_checklist_follows_the_real_state(start_node, tmp_path):
         "mail": ["no_mail_server", "example_sender", "no_site_url"],
         "payments": ["sandbox_payments"], "backups": ["no_backup_yet"],
         "labels": ["sandbox_labels"],
-        "duties": ["seller_kinds", "notices", "seller_report", "invoices"]}
+        "duties": ["seller_kinds", "notices", "seller_report", "vat_records", "invoices"]}
 
     change_market(node, categories=[
         {"id": "ads", "names": {"en": "Ads"}, "way_to_sell": "contact"}])

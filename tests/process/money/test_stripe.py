@@ -26,6 +26,7 @@ from harness.market import change_market, owner
 from harness.node import ROOT, Node, free_port, run_program
 from harness.parcels import RECIPIENT
 from harness.payouts import ACCOUNT, balance, earn, pay_out, payouts, wait_for
+from harness.safeguards import lift
 from harness.sellers import BUSINESS, KINDS_ON, declare
 from harness.story import CARD, CARD_WITH_SECOND_STEP, DECLINED_CARD, Market, euros
 from harness.tools import find_tool
@@ -52,6 +53,7 @@ def node(stripe, tmp_path_factory):
                "log.level": "debug", "payouts.interval_ms": 7_776_000_000}
               | LIVE_ON_LOOPBACK) as running:
         stripe.deliver_to(running.http)
+        lift(running, "payout_checks")  # a second bank account would wait a day
         yield running
 
 

@@ -183,12 +183,25 @@ def test_visitors_are_limited_and_their_data_expires():
         decided, undecided = (send_notice(market, one, "a@b.example")[1] for one in (kept, waiting))
         visitor.post_with_key("/v1/notices", body).expect_problem(429, "rate_limited")
         wait_for_notices(moderator, 2)
+        cases = [moderator.api.post("/v1/admin/cases", {"target_id": one["id"]}).expect(200)["id"]
+                 for one in (kept, waiting)]
+        support = market.staff("support")
+        [listed] = support.api.get_all("/v1/admin/support-tickets")
+        ticket_path = f"/v1/admin/support-tickets/{listed['id']}"
         decide(moderator, kept, "approve")
         mail_of_type(market, "a@b.example", "notice.decided")
 
         def statuses():
             return [follow(market, one).status for one in (ticket, decided, undecided)]
 
-        assert statuses() == [200, 200, 200]
+        def stored():
+            """Returns the number of tickets, and of each case's notices."""
+            notices = (moderator.api.get_all(f"/v1/admin/cases/{one}/notices") for one in cases)
+            return [int(support.api.get(ticket_path).status == 200), *map(len, notices)]
+
+        assert statuses() == [200, 200, 200] and stored() == [1, 1, 1]
         clock.set("2026-07-06T10:00Z")
-        wait_until(lambda: statuses() == [404, 404, 200], "the data expires", 30)
+        assert statuses() == [410, 410, 410]
+        for person in moderator, support:
+            person.sign_in_again()
+        wait_until(lambda: stored() == [0, 0, 1], "the data expires", 30, show=stored)
