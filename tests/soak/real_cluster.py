@@ -20,6 +20,7 @@ from harness.cluster import Cluster
 from harness.live import ConnectionClosed, HandshakeRefused, Live
 from harness.payouts import onboard
 from harness.raw import Closed
+from harness.safeguards import lift
 from harness.story import DECLINED_CARD, PASSWORD
 from harness.waiting import wait_until
 from verdict import MIB, Series
@@ -43,11 +44,14 @@ OPTIONS = {
     "checkout.reservation_ms": 60_000,
     "orders.return_ms": 10_000,
     "orders.hold_until_completed": "false",
+    "payouts.first_sales_hold_ms": 0,
     "payouts.interval_ms": 30_000,
     "limits.request_deadline_ms": 30_000,
     "auth.access_ms": 3_600_000,
     "log.requests": False,
 }
+# Sellers are paid within the run, and a few people do in an hour what many would do in a month.
+LIFTED = ["payout_checks", "contacts_per_day", "declines_per_hour"]
 # By default tcmalloc keeps more than 32 MiB of freed memory, which it collects slowly at this load.
 ALLOCATOR = {"TCMALLOC_MAX_TOTAL_THREAD_CACHE_BYTES": str(MIB), "TCMALLOC_TRANSFER_NUM_OBJ": "2",
              "TCMALLOC_AGGRESSIVE_DECOMMIT": "true"}
@@ -201,6 +205,7 @@ def run(seconds, file):
     os.environ.update(ALLOCATOR)
     with (Cluster(options=OPTIONS, partitions=6) as cluster, open(file, "w") as samples,
           concurrent.futures.ThreadPoolExecutor(TRADERS + 1) as pool):
+        lift(cluster[0], *LIFTED)
         traders = [Trader(cluster) for _ in range(TRADERS)]
         faults = Faults(cluster, min(FAULT_SECONDS, seconds / 4))
         stopped, begun = threading.Event(), time.monotonic()

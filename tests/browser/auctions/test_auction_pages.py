@@ -133,9 +133,9 @@ def test_the_seller_offers_an_unsold_item_to_its_bidder(browse: Browse, market: 
 
 def test_the_server_writes_auctions_as_the_shop_does(browse: Browse, market: Market) -> None:
     sam, visitor = market.seller(), market.visitor()
-    photo = pictures.upload(sam, pictures.encode(pictures.photograph(1)))["id"]
-    soon, late, fixed = (sam.sell(title=title, category="music", images=[photo])
-                         for title in ("Soon", "Late", "Fixed"))
+    photos = [pictures.upload(sam, pictures.encode(pictures.photograph(seed))) for seed in range(3)]
+    soon, late, fixed = (sam.sell(title=title, category="music", images=[photo["id"]])
+                         for title, photo in zip(("Soon", "Late", "Fixed"), photos, strict=True))
     for listing, hours in (soon, 36), (late, 60):
         terms = {"duration_s": hours * 3600, "buy_now_price": euros(99_000)}
         sam.api.put(auction_path(listing), terms).expect(200)

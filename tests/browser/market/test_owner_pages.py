@@ -61,7 +61,7 @@ def test_only_administrators_find_the_pages(browse, market, page):
 
 def test_the_checklist_says_what_to_do_and_follows_it(page):
     page.goto("/owner")
-    expect(page.get_by_text("1 of 9 done")).to_be_visible()
+    expect(page.get_by_text("2 of 9 done")).to_be_visible()  # the name and the second factor
     page.locator("summary", has_text="Backups").click()
     expect(link(page, "Set up the bucket")).to_have_attribute("href", "/owner/services#backups")
     link(page, "Write the imprint").click()

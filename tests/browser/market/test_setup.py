@@ -86,7 +86,8 @@ def test_the_steps_outlast_a_sign_in_and_reloads(node, market, browse):
     assert {"name": "Kamera Ichiba", "colour": "#6d28d9", "currency": "JPY", "fees": [],
             "time_zone": "Asia/Tokyo"}.items() <= saved.items()
     assert saved["logo"]
-    assert saved["safeguards"]["on"] and saved["safeguards"]["staff_second_factor"]
+    in_force = market.visitor().get("/v1/market/storefront").expect(200)["safeguards"]
+    assert in_force["on"] and in_force["staff_second_factor"]
     assert {one["way_to_sell"] for one in saved["categories"]} == {"contact"}
     page.goto("/setup")
     expect(heading(page, "Kamera Ichiba is set up")).to_be_visible()

@@ -2,6 +2,7 @@
 
 from harness.cluster import Cluster
 from harness.node import Node
+from harness.safeguards import lift
 from harness.story import PASSWORD, Market, euros
 from harness.waiting import wait_until
 from playwright.sync_api import expect
@@ -334,6 +335,7 @@ def test_unsaved_edit_survives_pause_and_restock(browse, market):
 
 
 def test_seller_sees_who_asked_and_answers(browse, market):
+    lift(market, "contacts_per_day")
     sam, ada = market.seller("Sam"), market.person("Ada")
     listing = sam.sell()
     ada.send_message(ada.open_room(listing), "Can I try it?")

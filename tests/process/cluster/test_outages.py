@@ -73,7 +73,7 @@ def test_the_last_node_becomes_a_backup_and_a_new_cluster(start_node, tmp_path):
 def test_a_survivor_that_lacks_partitions_needs_other_folders(start_node):
     first = start_node(member_options(1) | {"cluster.replication": 1})
     second = start_node(member_options(2, first) | {"cluster.replication": 1})
-    sellers = [Market(first.http).seller() for _ in range(10)]
+    sellers = [Market(first.http, first.admin).seller() for _ in range(10)]
     wait_until(lambda: all(metric(one, "resalehub_replicas") == 3 for one in (first, second)),
                "the nodes share the partitions", 60)
     for node in first, second:
