@@ -222,10 +222,10 @@ def check_market(release, node, is_restored=False):
     def sign_in(role):
         return ReturningPerson(market, release.market["people"][role])
 
-    # A restore ends all sessions.
-    people = {role: sign_in(role) for role in release.market["people"] if is_restored}
-    if gets_safeguards(release) and "staff" in tokens:
-        people["staff"] = sign_in("staff")
+    # A restore ends all sessions, and the exports of staff need a fresh sign-in.
+    people = {role: sign_in(role) for role in release.market["people"]
+              if is_restored or role == "staff"}
+    if gets_safeguards(release):
         add_second_factor(node, people["staff"])
     tokens |= {role: one.api.token for role, one in people.items()}
     compatibility.assert_none(breaks.unlisted(lost_responses(release, node, tokens)))
