@@ -213,17 +213,17 @@ def test_a_trial_shows_its_mails_but_no_code_that_opens_an_account(node, market)
 
 def test_invoices_are_set_up_with_a_proper_number_or_declined(node, market):
     admin, operator = owner(node), market.operator()
-    three = {name: {"on": True} for name in ("seller_kinds", "notices", "seller_report")}
+    others = {name: {"on": True}
+              for name in ("seller_kinds", "notices", "seller_report", "vat_records")}
     invoices = {"on": True, "issuer_name": "A", "issuer_address": "B", "vat_number": "DE123"}
     for choice, missing in (
         ({}, ["invoices"]),
         ({"declined": True}, []),
-        (invoices, ["vat_number"]),
     ):
-        change_market(node, duties=three | {"invoices": choice})
+        change_market(node, duties=others | {"invoices": choice})
         assert step(admin, "duties")["missing"] == missing
 
     settings = operator.get("/admin/market").expect(200)
-    settings["duties"]["invoices"]["vat_number"] = "DE1234"
+    settings["duties"]["invoices"] = invoices
     [error] = operator.put("/admin/market", settings).expect(422)["errors"]
     assert error["pointer"] == "/duties/invoices/vat_number"

@@ -170,7 +170,8 @@ def test_notices_are_mailed_at_once_and_a_ban_closes_the_cases(start_node):
     mail = mail_of_type(market, olivia.email, "staff.work_arrived")
     assert f"/staff/to-do/{row['subject_id']}" in mail["text"]
 
-    olivia.api.post(f"/v1/admin/users/{seller.id}/ban", {"reason": "fraud"}).expect(200)
+    reasons = {"reason": "fraud", "reference": "Section 7"}
+    olivia.api.post(f"/v1/admin/users/{seller.id}/ban", reasons).expect(200)
     wait_for(lambda: rows_of(olivia, "?kind=report"), [])
     names = [one["type"] for one in mails_to(market, olivia.email)]
     assert names.count("staff.work_arrived") == 1
