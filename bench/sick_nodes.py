@@ -188,7 +188,7 @@ class Purchase:
 
 class Buyers:
     def __init__(self, market: Market) -> None:
-        shop = RetryingMarket(market.nodes[0].http)
+        shop = RetryingMarket(market.nodes[0].http, market.nodes[0].admin)
         self.purchase_numbers = itertools.count()
         self.listings = [shop.seller().sell(quantity=1000)["id"] for _ in range(PEOPLE)]
         self.tokens = [shop.person().api.token for _ in range(PEOPLE)]

@@ -41,7 +41,7 @@ def test_one_wrong_clock_cancels_no_orders(start_node):
     with ShiftedClock() as clock:
         first, _, wrong = start_three(start_node, SMALL, clock.environment)
         wait_until(lambda: count_leaderships(wrong, first), "the third node leads", 30)
-        seller, expected = place_orders(Market(first.http), 15)
+        seller, expected = place_orders(Market(first.http, first.admin), 15)
         wait_until(lambda: statuses_of(seller) == expected, "the orders are listed")
 
         clock.advance(30 * DAY)

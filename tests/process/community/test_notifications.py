@@ -11,6 +11,7 @@ from harness.market import change_market
 from harness.node import run_program
 from harness.shims import ShiftedClock
 from harness.story import PASSWORD, Market, euros
+from harness.visitors import mails_after_sign_up
 from harness.waiting import wait_until
 
 PREFERENCES = "/v1/me/notification-preferences"
@@ -29,8 +30,13 @@ def inbox(person, count):
 
 
 def mails(person, count):
-    path = f"/sandbox/outbox/mail?to={person.email}"
-    return wait_for_items(person.market.operator(), path, count)
+    def sent():
+        return mails_after_sign_up(person.market, person.email)
+
+    wait_until(lambda: len(sent()) >= count, f"{person.name} has {count} mails")
+    found = sent()
+    assert len(found) == count, found
+    return found
 
 
 def test_a_purchase_from_four_sellers_is_one_message_each_through_a_kill(start_node):

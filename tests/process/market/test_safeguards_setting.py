@@ -46,7 +46,7 @@ def test_off_lifts_the_limits_and_keeps_what_has_no_switch(start_node):
     market = Market(node.http, node.admin)
     seller, buyer = market.seller(), market.person()
     assert seller.api.get("/v1/me/credit").expect(200)["limit"] is None
-    seller.api.put(f"/v1/me/blocks/{buyer.id}").expect(200, 204)
+    seller.api.post("/v1/me/blocks", {"user_id": buyer.id}).expect(200, 201, 204)
     wanted = {"listing_id": seller.sell()["id"], "quantity": 1}
     assert buyer.api.post_with_key("/v1/checkouts", wanted).status == 403
 

@@ -187,7 +187,7 @@ def test_an_open_offer_behind_twenty_ended_ones_is_counted(market, seller, buyer
     assert ids(seller.api, "/v1/offers?needs_action=true&role=buyer") == []
     assert ids(buyer.api, "/v1/offers?status=pending_seller&status=accepted") == [oldest]
     assert len(ids(seller.api, "/v1/offers?role=seller&status=rejected", 8)) == 21
-    seller.api.post(f"/v1/offers/{oldest}/accept").expect(200)
+    seller.accept({"id": oldest})
     assert (counts(seller)["seller"], counts(buyer)["buyer"]) == ((1, 0), (1, 1))
     buyer.api.post(f"/v1/offers/{oldest}/withdraw").expect(200)
     assert (counts(seller)["seller"], counts(buyer)["buyer"]) == ((0, 0), (0, 0))

@@ -169,13 +169,6 @@ class Shop:
         self.records.purchases.append(purchase)
         return purchase
 
-    def read_total(self, buyer, goods):
-        """Returns the total that the shop shows, or None if the goods are no longer for sale."""
-        path = (f"/v1/offers/{goods['offer_id']}/quote?" if "offer_id" in goods
-                else f"/v1/quote?listing_id={goods['listing_id']}&quantity={goods['quantity']}&")
-        quote = buyer.attempt("quote", f"{path}country={RECIPIENT['country']}", method="GET")
-        return quote and quote["totals"]["total"]
-
     def pay(self, buyer, feature, goods, method="card", card=CARD):
         """Buys in one request, or pays for the checkout whose id is `goods`. Returns the id of the
         checkout if the market has asked for more, such as another card."""
