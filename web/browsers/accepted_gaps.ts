@@ -19,6 +19,7 @@ export const acceptedEverywhere: string[] = [
 export const acceptedIn: Record<string, string[]> = {
   // The code first asks whether the browser has them.
   'src/api/push.ts': ['Notification.permission', 'Notification.requestPermission'],
+  'src/ui/shell.tsx': ['Notification.permission'],
   'src/app.tsx': ['navigator.connection'],
   'src/catalog/listing_share.tsx': ['navigator.share'],
   'src/market/countries.ts': ['.getTimeZones()'],

@@ -4992,6 +4992,38 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/me/seller/payout-account/confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_me_seller_payout_account_confirm"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/me/seller/payout-account/discard": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_me_seller_payout_account_discard"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/me/seller/payout-account/refresh": {
         parameters: {
             query?: never;
@@ -7335,8 +7367,8 @@ export interface components {
             outcome: components["schemas"]["dispute_outcome"] | null;
             note: string | null;
             final: boolean | null;
-            refund_id?: string | null;
-            difference?: components["schemas"]["approval_accepted_difference"] | null;
+            refund_id: string | null;
+            difference: components["schemas"]["approval_accepted_difference"] | null;
             requested_by: components["schemas"]["person"];
             decided_by: components["schemas"]["person"] | null;
             failure: string | null;
@@ -7356,7 +7388,7 @@ export interface components {
         };
         auctions_bid_body_request: {
             maximum: components["schemas"]["price"];
-            listing_version?: number | null;
+            listing_version: number;
         };
         auctions_bid_history: {
             data: components["schemas"]["auctions_past_bid"][];
@@ -7443,8 +7475,8 @@ export interface components {
             terms: components["schemas"]["auctions_terms_body"] | null;
             next_price: components["schemas"]["money"] | null;
             allowed_actions: string[];
-            end_reason?: components["schemas"]["auctions_end_reason"] | null;
-            is_second_chance?: boolean | null;
+            end_reason: components["schemas"]["auctions_end_reason"] | null;
+            is_second_chance: boolean | null;
         };
         audit_block_view: {
             topic: components["schemas"]["audit_log_topic"];
@@ -7492,6 +7524,7 @@ export interface components {
             purpose: components["schemas"]["balance_credit_purpose"];
             amount: number;
             counts_until: string;
+            currency: string | null;
         };
         balance_credit_purpose: "label" | "refund" | "cancellation" | "unaccepted_parcel" | "extra" | "chargeback";
         balance_currency_view: {
@@ -7810,7 +7843,7 @@ export interface components {
             dropped_payment_id: string | null;
             bundle_discounts: components["schemas"]["pricing_bundle_discount_view"][];
             seller_terms: components["schemas"]["seller_terms_view"][];
-            other_offer_ids?: string[] | null;
+            other_offer_ids: string[] | null;
         };
         code_channel: "email" | "sms";
         code_channel_request: "email" | "sms";
@@ -7935,6 +7968,7 @@ export interface components {
             debits: components["schemas"]["quota_recallable_debit"][];
             no_debit_until: string | null;
             no_purchase_until: string | null;
+            warned_payment_ids: string[] | null;
         };
         currency_statement: {
             opening_balance: components["schemas"]["money"];
@@ -8223,7 +8257,7 @@ export interface components {
         };
         health_view: {
             status: string;
-            detail?: string | null;
+            detail: string | null;
         };
         import_file_origin: "table" | "ndjson" | "shopify" | "woocommerce" | "ebay";
         import_job_bulk_action: "publish" | "pause" | "renew" | "reprice" | "remove";
@@ -8238,7 +8272,7 @@ export interface components {
             line: number;
             code: string;
             detail: string;
-            listing_id?: string | null;
+            listing_id: string | null;
         };
         import_job_line_note: {
             line: number;
@@ -8253,8 +8287,8 @@ export interface components {
             seller_id: string;
             ignored_columns: string[];
             created_at: string;
-            action?: components["schemas"]["import_job_bulk_action"] | null;
-            unchanged?: number | null;
+            action: components["schemas"]["import_job_bulk_action"] | null;
+            unchanged: number | null;
             status: components["schemas"]["import_job_status"];
             progress: components["schemas"]["import_job_line_counts"];
             errors_url: string;
@@ -8285,7 +8319,7 @@ export interface components {
             pictures: number;
             error: string | null;
             line_notes: components["schemas"]["import_job_line_note"][];
-            effect?: components["schemas"]["import_preview_line_effect"] | null;
+            effect: components["schemas"]["import_preview_line_effect"] | null;
         };
         import_preview_line_effect: {
             changed: string[];
@@ -8312,7 +8346,7 @@ export interface components {
             missing_columns: string[];
             counts: components["schemas"]["import_preview_counts"];
             lines: components["schemas"]["import_preview_line"][];
-            updates?: components["schemas"]["import_preview_updates"] | null;
+            updates: components["schemas"]["import_preview_updates"] | null;
         };
         inbox_device_view: {
             id: string;
@@ -8596,7 +8630,7 @@ export interface components {
             } | null;
             delivery: components["schemas"]["delivery_terms"] | null;
             product_safety: components["schemas"]["listing_safety_details"] | null;
-            sku?: string | null;
+            sku: string | null;
             quantity: number;
             available: number;
             status: components["schemas"]["listing_status"];
@@ -8949,8 +8983,8 @@ export interface components {
             extras: components["schemas"]["market_extras_settings"] | null;
             membership: components["schemas"]["market_membership_settings"] | null;
             auctions: components["schemas"]["market_auction_settings"] | null;
-            terms?: components["schemas"]["market_business_terms"] | null;
-            paid_clicks?: boolean | null;
+            terms: components["schemas"]["market_business_terms"] | null;
+            paid_clicks: boolean | null;
         };
         market_market_settings_request: {
             name: string;
@@ -9028,6 +9062,7 @@ export interface components {
                 [key: string]: string;
             };
             markdown: boolean | null;
+            is_public: boolean | null;
         };
         market_own_page_request: {
             id: string;
@@ -9038,6 +9073,7 @@ export interface components {
                 [key: string]: string;
             };
             markdown?: boolean | null;
+            is_public?: boolean | null;
         };
         market_own_texts: {
             language: string;
@@ -9147,6 +9183,7 @@ export interface components {
             unpaid_pieces: number;
             forms_per_hour: number;
             declines_per_hour: number;
+            currency: string | null;
         };
         market_safeguard_settings_request: {
             on?: boolean;
@@ -9163,6 +9200,7 @@ export interface components {
             unpaid_pieces?: number;
             forms_per_hour?: number;
             declines_per_hour?: number;
+            currency?: string | null;
         };
         market_section_kind: "picture" | "categories" | "chosen_listings" | "newest_listings" | "text";
         market_section_kind_request: "picture" | "categories" | "chosen_listings" | "newest_listings" | "text";
@@ -9222,7 +9260,7 @@ export interface components {
             extras: components["schemas"]["market_extras_settings"] | null;
             membership: components["schemas"]["market_membership_settings"] | null;
             auctions: components["schemas"]["market_auction_settings"] | null;
-            paid_clicks?: boolean | null;
+            paid_clicks: boolean | null;
         };
         market_vat_record_duty: {
             on: boolean;
@@ -9765,7 +9803,7 @@ export interface components {
             return_quantity: number;
             declined_quantity: number;
             disputed_quantity: number;
-            sku?: string | null;
+            sku: string | null;
         };
         order_status: "absent" | "paid" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "return_requested" | "return_rejected" | "returning" | "return_shipped";
         order_summary: {
@@ -9956,6 +9994,7 @@ export interface components {
             payment: components["schemas"]["payment_view"];
             buyer: components["schemas"]["person"] | null;
             lost_sales: components["schemas"]["payment_lost_sale_view"][];
+            stops_buyer_until: string | null;
         };
         payment_status: "absent" | "processing" | "requires_action" | "authorized" | "capture_pending" | "captured" | "failed" | "voided" | "auto_refund" | "partially_refunded" | "refunded" | "charged_back" | "charge_won" | "charge_lost";
         payment_view: {
@@ -10863,7 +10902,7 @@ export interface components {
         };
         text_check: {
             warnings: components["schemas"]["moderation_danger_sign"][];
-            held_words?: string[] | null;
+            held_words: string[] | null;
         };
         throwaway_domain_count: {
             count: number;
@@ -10925,7 +10964,7 @@ export interface components {
             reason: components["schemas"]["trial_obstacle_reason"];
             detail: string;
         };
-        trial_obstacle_reason: "not_a_trial" | "unconfirmed_restore" | "node_missing" | "partition_elsewhere" | "set_by_operator" | "no_keys" | "options_refused";
+        trial_obstacle_reason: "not_a_trial" | "unconfirmed_restore" | "node_missing" | "partition_elsewhere" | "set_by_operator" | "no_keys" | "options_refused" | "no_mail" | "no_backups";
         trial_status: {
             payment_mode: string;
             choices: components["schemas"]["trial_choice"][];
@@ -12985,8 +13024,8 @@ export interface operations {
             query?: {
                 restored?: number;
             };
-            header?: {
-                "If-Match"?: string;
+            header: {
+                "If-Match": string;
                 "Idempotency-Key"?: string;
             };
             path?: never;
@@ -13051,9 +13090,7 @@ export interface operations {
     };
     get_v1_admin_market_connections: {
         parameters: {
-            query?: {
-                include?: "pictures";
-            };
+            query?: never;
             header?: never;
             path?: never;
             cookie?: never;
@@ -13537,8 +13574,8 @@ export interface operations {
     post_v1_admin_market_revisions_revision_restore: {
         parameters: {
             query?: never;
-            header?: {
-                "If-Match"?: string;
+            header: {
+                "If-Match": string;
                 "Idempotency-Key"?: string;
             };
             path: {
@@ -18608,9 +18645,7 @@ export interface operations {
     get_v1_listings_id: {
         parameters: {
             query?: never;
-            header?: {
-                "If-None-Match"?: string;
-            };
+            header?: never;
             path: {
                 id: string;
             };
@@ -18625,12 +18660,6 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["listing_view"];
                 };
-            };
-            304: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
             };
             default: components["responses"]["problem"];
         };
@@ -20777,6 +20806,58 @@ export interface operations {
             default: components["responses"]["problem"];
         };
     };
+    post_v1_me_seller_payout_account_confirm: {
+        parameters: {
+            query?: never;
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["payout_account_view"];
+                };
+            };
+            default: components["responses"]["problem"];
+        };
+    };
+    post_v1_me_seller_payout_account_discard: {
+        parameters: {
+            query?: never;
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["payout_account_view"];
+                };
+            };
+            default: components["responses"]["problem"];
+        };
+    };
     post_v1_me_seller_payout_account_refresh: {
         parameters: {
             query?: never;
@@ -21461,10 +21542,10 @@ export interface operations {
     };
     get_v1_notices_id: {
         parameters: {
-            query?: {
-                secret?: string;
+            query?: never;
+            header: {
+                "Link-Secret": string;
             };
-            header?: never;
             path: {
                 id: string;
             };
@@ -21652,8 +21733,8 @@ export interface operations {
     post_v1_offers_id_accept: {
         parameters: {
             query?: never;
-            header?: {
-                "If-Match"?: string;
+            header: {
+                "If-Match": string;
                 "Idempotency-Key"?: string;
             };
             path: {
@@ -24481,10 +24562,10 @@ export interface operations {
     };
     get_v1_visitor_restrictions_id: {
         parameters: {
-            query?: {
-                secret?: string;
+            query?: never;
+            header: {
+                "Link-Secret": string;
             };
-            header?: never;
             path: {
                 id: string;
             };
@@ -24505,11 +24586,10 @@ export interface operations {
     };
     post_v1_visitor_restrictions_id_appeal: {
         parameters: {
-            query?: {
-                secret?: string;
-            };
-            header?: {
+            query?: never;
+            header: {
                 "If-Match"?: string;
+                "Link-Secret": string;
             };
             path: {
                 id: string;
@@ -24560,10 +24640,10 @@ export interface operations {
     };
     get_v1_visitor_tickets_id: {
         parameters: {
-            query?: {
-                secret?: string;
+            query?: never;
+            header: {
+                "Link-Secret": string;
             };
-            header?: never;
             path: {
                 id: string;
             };
@@ -24584,12 +24664,11 @@ export interface operations {
     };
     post_v1_visitor_tickets_id_messages: {
         parameters: {
-            query?: {
-                secret?: string;
-            };
+            query?: never;
             header: {
                 "Idempotency-Key": string;
                 "If-Match"?: string;
+                "Link-Secret": string;
             };
             path: {
                 id: string;
