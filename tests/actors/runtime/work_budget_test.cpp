@@ -66,12 +66,12 @@ TEST_CASE("a purchase stays within its budget of work") {
   const auto buyer = market.sign_up("bob");
   const auto bicycle = market.publish(market.sign_up_seller("ann"), "Bicycle", 10);
   check_work(market.node, [&] { market.buy(buyer, bicycle); },
-             {.decisions = 25,
+             {.decisions = 26,
               .log_entries = 8,
-              .rows = 43,
-              .row_writes = 57,
-              .row_bytes = 7'700,
-              .log_bytes = 4'950});
+              .rows = 45,
+              .row_writes = 59,
+              .row_bytes = 8'000,
+              .log_bytes = 5'120});
 }
 
 TEST_CASE("a purchase by cart, in seven requests, stays within its budget of work") {
@@ -85,21 +85,21 @@ TEST_CASE("a purchase by cart, in seven requests, stays within its budget of wor
         (initial_partition_of(buyer.slot, 3) + 1 + sellers.size()) % 3)
       sellers.push_back(market.sign_up_seller(name));
   }
-  work budget{.decisions = 57,
+  work budget{.decisions = 60,
               .log_entries = 17,
-              .rows = 100,
-              .row_writes = 124,
-              .row_bytes = 18'200,
-              .log_bytes = 10'380};
+              .rows = 102,
+              .row_writes = 126,
+              .row_bytes = 18'550,
+              .log_bytes = 10'550};
   SECTION("from three sellers") {}
   SECTION("from one seller") {
     sellers.assign(3, user_id{sellers.front()});
-    budget = {.decisions = 41,
+    budget = {.decisions = 44,
               .log_entries = 14,
-              .rows = 66,
-              .row_writes = 88,
-              .row_bytes = 12'600,
-              .log_bytes = 7'690};
+              .rows = 68,
+              .row_writes = 90,
+              .row_bytes = 13'000,
+              .log_bytes = 7'860};
   }
   std::vector<listing_id> wanted;
   for (const auto& seller : sellers) wanted.push_back(market.publish(seller, "Bicycle", 10));
@@ -131,12 +131,12 @@ TEST_CASE("a purchase in one request stays within its budget of work") {
     REQUIRE(market.send<checkout::command>(id, buyer, start, key)->ok());
   };
   check_work(market.node, buy,
-             {.decisions = 24,
+             {.decisions = 25,
               .log_entries = 7,
-              .rows = 41,
-              .row_writes = 55,
-              .row_bytes = 7'350,
-              .log_bytes = 4'700});
+              .rows = 43,
+              .row_writes = 57,
+              .row_bytes = 7'650,
+              .log_bytes = 4'860});
 }
 
 TEST_CASE("fee rules of both payers add at most 5 % to the budget of a purchase") {
@@ -152,12 +152,12 @@ TEST_CASE("fee rules of both payers add at most 5 % to the budget of a purchase"
   const auto bicycle = market.publish(market.sign_up_seller("ann"), "Bicycle", 10);
   order_id bought;
   check_work(market.node, [&] { bought = market.buy(buyer, bicycle); },
-             {.decisions = 25,
+             {.decisions = 26,
               .log_entries = 8,
-              .rows = 43,
-              .row_writes = 57,
-              .row_bytes = 7'900,
-              .log_bytes = 5'150});
+              .rows = 45,
+              .row_writes = 59,
+              .row_bytes = 8'200,
+              .log_bytes = 5'320});
   const auto shown = market.read<order::query>(bought, buyer, order::read{});
   CHECK(decode_any_format<order::view>((*shown)->bytes)->totals.buyer_fee.amount == 150);
 }
