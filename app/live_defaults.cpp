@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "base/bug.hpp"
+#include "base/check.hpp"
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "config/load.hpp"

@@ -1,7 +1,6 @@
 #include "base/money.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <iterator>
 
 namespace resalehub {
@@ -96,12 +95,14 @@ int currency::decimal_places() const {
 std::int64_t rough_worth(const money& value, currency in) {
   const auto per_euro = [](currency unit) {
     const auto* row = find_stored_currency(unit.text());
-    return static_cast<double>(row == nullptr ? 100 : row->per_euro);
+    return row == nullptr ? 100 : row->per_euro;
   };
   if (value.currency == in) return value.amount;
-  const auto worth = static_cast<double>(value.amount) * per_euro(in) / per_euro(value.currency);
-  constexpr auto most = static_cast<double>(money_amount_max);
-  return std::llround(std::clamp(worth, -most, most));
+  const auto divisor = per_euro(value.currency);
+  __extension__ using wide = __int128;
+  const auto half = (value.amount < 0 ? -divisor : divisor) / 2;
+  const auto worth = (wide{value.amount} * per_euro(in) + half) / divisor;
+  return static_cast<std::int64_t>(std::clamp<wide>(worth, -money_amount_max, money_amount_max));
 }
 
 std::optional<money> add(const money& a, const money& b) {
