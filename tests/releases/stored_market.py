@@ -5,7 +5,7 @@ months of the node's clock, so that one month has invoices and the next one can 
 from harness import advertising, books, codes, market_files, parcels, payouts, pictures, sellers
 from harness.invoices import INVOICES
 from harness.market import change_market
-from harness.story import CARD, DECLINED_CARD, Market, buy_at_any_total, euros
+from harness.story import DECLINED_CARD, Market, buy_at_any_total, euros
 from harness.waiting import wait_until
 
 ADDRESS = {"name": "Zoë Krüger", "line1": "Hafenstraße 5", "postal_code": "20095",

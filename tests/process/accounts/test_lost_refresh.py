@@ -22,6 +22,11 @@ def read_me(node, session):
     return RetryingClient(node.http, session["access_token"]).get("/v1/me")
 
 
+def test_an_overlong_key_is_refused_and_keeps_the_session(node, buyer):
+    refresh(node, buyer.session, "k" * 256).expect_problem(400, "malformed_request")
+    refresh(node, buyer.session).expect(200)
+
+
 def test_each_repetition_gets_the_same_refresh_token_and_a_valid_access_token(node, clock, buyer):
     key = fresh_key()
     lost = refresh(node, buyer.session, key).expect(200)
@@ -34,7 +39,7 @@ def test_each_repetition_gets_the_same_refresh_token_and_a_valid_access_token(no
 
 
 @pytest.mark.parametrize(("first_key", "later_key"), [
-    ("mine", "another"), ("mine", None), (None, "mine"), (None, None), ("k" * 256, "k" * 256)])
+    ("mine", "another"), ("mine", None), (None, "mine"), (None, None)])
 def test_a_late_repetition_without_the_key_ends_the_session(
         node, clock, buyer, first_key, later_key):
     renewed = refresh(node, buyer.session, first_key).expect(200)

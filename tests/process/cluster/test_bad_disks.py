@@ -23,8 +23,13 @@ def buy(node, count):
     buyer, listing = market.person(), market.seller().sell(quantity=count)
     orders = [buyer.buy(listing)["order_ids"][0] for _ in range(count)]
     books.verify(node.admin)
-    return lambda at: {Client(at.http, buyer.api.token).get(f"/v1/orders/{one}").status
-                       for one in orders} == {200}
+
+    def has_orders(at):
+        buyer.market = RetryingMarket(at.http)
+        api = buyer.log_in()[1]  # a restore ends all sessions
+        return {api.get(f"/v1/orders/{one}").status for one in orders} == {200}
+
+    return has_orders
 
 
 def leader_first(nodes):

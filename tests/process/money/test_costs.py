@@ -1,6 +1,5 @@
 """The credit limits the person who causes a cost, and never a victim. It is 50.00."""
 
-import pytest
 from harness.parcels import SENDER
 from harness.payouts import wait_for
 from harness.shims import ShiftedClock

@@ -106,7 +106,7 @@ def continue_format_8(stored: Json, node: Node, seller: Person, buyer: Person,
     than eight minutes past the recording, because the upload address then expires."""
     work, market = stored["format_8"], seller.market
     rival, staff = (ReturningPerson(market, stored["people"][one]) for one in ("other", "staff"))
-    if stored["data_format"] >= 9:  # these tokens last minutes, and format 8 had other keys for them
+    if stored["data_format"] >= 9:  # they last minutes, and format 8 had other keys for them
         use_signed_tokens(work, seller, buyer)
     prove_second_factor(work, staff, node.clock.now())
     open_connection(work, staff, is_restored)

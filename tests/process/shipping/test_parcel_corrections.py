@@ -1,10 +1,8 @@
 """Changed addresses, replaced labels, and what staff and operators see of a parcel in trouble."""
 
 from collections.abc import Callable
-from collections.abc import Callable
 from typing import Any
 
-import pytest
 
 from harness.books import verify
 from harness.codes import confirm
