@@ -4,6 +4,7 @@
 #include "actors/accounts/departure_commands.hpp"
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/payout_hold.hpp"
+#include "actors/market/market.hpp"
 #include "actors/ports/messaging.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
@@ -268,7 +269,7 @@ TEST_CASE("a new password ends what another session has set up", "[sign_in]") {
          identifier_changed{identifier::phone, {}}, identifier_changed{identifier::provider, {}});
   CHECK(d.state().devices == std::vector<std::uint64_t>{7});
   std::map<entity_id, std::string> sent;
-  for (const auto& one : d.effects<send>()) sent[one.to] = one.command;
+  for (const auto& one : d.effects<send>()) sent.emplace(one.to, one.command);
   const auto release = packed_as<email_claim::command>(email_claim::release{g.state().version});
   CHECK(sent[phone_claim] == release);
   CHECK(sent[email_claim::derive_id("identity", {})] == release);
@@ -656,6 +657,28 @@ TEST_CASE("a reset of the second factor ends all sessions, and its link works on
   one.when(gateway_caller, allow_enrolment{3, 5}).refused(code::gone);
 }
 
+TEST_CASE("when the safeguards begin, only staff without a factor get a link", "[sign_in]") {
+  const auto sender = nth<market::market_id>(1);
+  const alert began{.topic = alert_topic::safeguards_began, .subject = sender, .deadline = {}};
+  auto due = began;
+  due.topic = alert_topic::second_factor_due;
+  const auto as = [](given_user one, staff_role role) {
+    return one.after(operator_caller, set_roles{{role}});
+  };
+  active().when(sender, began).then();
+  as(staff_with_app(), staff_role::support).when(sender, began).then();
+  as(staff_with_app(), staff_role::administrator).when(sender, began).then(alerted{began});
+  as(active(), staff_role::administrator)
+      .when(sender, began)
+      .then(alerted{began}, enrolment_offered{}, alerted{due});
+
+  auto agent = as(active(), staff_role::support);
+  const allow_enrolment by_mail{1, mailed_enrolment_link};
+  agent.when(gateway_caller, by_mail).refused(code::gone);
+  agent.when(sender, began).then(enrolment_offered{}, alerted{due});
+  agent.after(sender, began).when(gateway_caller, by_mail).then(enrolment_allowed{1, noon});
+}
+
 TEST_CASE("invitations to the staff are limited, work once, and end with a reset factor") {
   active().when(staff_caller, invite_staff{"0", staff_role::support}).refused(code::forbidden);
   auto owner = active().after(operator_caller, set_roles{{staff_role::administrator}});
@@ -737,6 +760,7 @@ TEST_CASE("golden bytes of user events decode") {
                        app_code_refused{noon},
                        factor_proved{1, noon},
                        factors_reset{5},
+                       enrolment_offered{},
                        enrolment_allowed{1, noon},
                        invitations_set{{{"7", staff_role::support, noon}}},
                        kind_declared{{1, as_business()}},

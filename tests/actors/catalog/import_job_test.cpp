@@ -23,7 +23,7 @@ TEST_CASE("an import reads its next batch when all lines are answered", "[import
   const receive_answer refusal{"3", {}, problem{code::not_found, "unknown"}};
   const auto first = job.after(self, batch).when(self, refusal);
   CHECK(json_of_any_format<line_error>(first.effects<store_row>().at(0).value).text ==
-        R"({"line":3,"code":"not_found","detail":"unknown"})");
+        R"({"line":3,"code":"not_found","detail":"unknown","listing_id":null})");
   CHECK(first.effects<call_port>().empty());
   const receive_answer success{"2", packed(true)};
   CHECK(job.after(self, refusal).when(self, success).effects<call_port>().size() == 1);

@@ -233,7 +233,7 @@ TEST_CASE("the view of a listing contains the actions allowed to its viewer") {
           R"(","display_name":"","rating":null},"title":"A bicycle","description":"Red","category":"bikes","condition":"good",)"
           R"("price":{"amount":1000,"currency":"EUR"},"shipping_options":null,)"
           R"("allow_offers":null,"language":null,"location":null,"images":null,"fields":null,)"
-          R"("delivery":null,"product_safety":null,"quantity":2,"available":2,)"
+          R"("delivery":null,"product_safety":null,"sku":null,"quantity":2,"available":2,)"
           R"("status":"draft","version":1,"created_at":"2026-01-01T12:00:00.000Z",)"
           R"("updated_at":"2026-01-01T12:00:00.000Z","published_at":null,)"
           R"("allowed_actions":["edit","publish","adjust_stock","remove"],"case_id":null,)"

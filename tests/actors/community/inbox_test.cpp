@@ -232,7 +232,8 @@ TEST_CASE("the SMS of a day and the devices of a person are limited", "[notifica
   CHECK(sent(box.at(noon + 12h).when(log, many)).size() == sms_per_day_max);
   box.after(ann, add_device{browser}).when(ann, add_device{browser}).then();
   for (std::size_t n = 0; n < devices_max; ++n)
-    box.after(ann, add_device{{.endpoint = "https://other.example/" + std::to_string(n)}});
+    box.at(noon + 13h + milliseconds{n})  // gives each device its own id
+        .after(ann, add_device{{.endpoint = "https://other.example/" + std::to_string(n)}});
   CHECK(box.state().devices.size() == devices_max);
 }
 
@@ -256,7 +257,7 @@ TEST_CASE("a device without a session gets no push from data format 10 on", "[no
 
 TEST_CASE("a password change is the last push to every device", "[notifications]") {
   auto box = with().after(ann, add_device{browser, 1});
-  box.after(ann, add_device{{.endpoint = "https://push.example/2"}, 2});
+  box.at(noon + 1s).after(ann, add_device{{.endpoint = "https://push.example/2"}, 2});
   const auto change = news("user.password_changed");
   CHECK(sent(box.when(log, change)).size() == 3);
   box.after(ann, set_preferences{{.channels = channel_table{{"account", {}}}}});

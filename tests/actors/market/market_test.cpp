@@ -175,7 +175,7 @@ TEST_CASE("golden bytes of market events decode") {
       "market", {saved{{2, noon, nth<user_id>(1), {"/name"}, 1}}, picture_added{logo_hash},
                  ownership_claimed{nth<user_id>(1)}, duties_changed{{.notices = {.on = true}}},
                  fees_announced{{2, nth<user_id>(1), announced_fees{noon, {{.percent_bp = 500}}}}},
-                 announcement::page_notified{"fees", 2, 1}});
+                 announcement::page_notified{"fees", 2, 1}, safeguards_announced{}});
 }
 
 }  // namespace resalehub::market

@@ -70,8 +70,10 @@ std::string calls_of(const outcome& d) {
 }
 
 order::report_payment report_in(const outcome& d, std::size_t number = 0) {
+  auto to_orders = d.effects<send>();
+  std::erase_if(to_orders, [](const send& one) { return !order_id::has_same_kind(one.to); });
   std::variant<order::report_payment> sent;
-  REQUIRE(unpack(d.effects<send>().at(number).command, sent));
+  REQUIRE(unpack(to_orders.at(number).command, sent));
   return std::get<0>(sent);
 }
 

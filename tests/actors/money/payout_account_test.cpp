@@ -164,7 +164,8 @@ TEST_CASE("golden bytes of payout account events decode", "[ledger]") {
        connected{"acct"}, read_requested{}, requirements_changed{{"external_account"}, true},
        activated{}, restricted{}, rejected{}, bank_added{bank}, ban, closed{}, link_answered{true},
        minimum_changed{money{500, *currency::from_text("PLN")}},
-       bank_refused{bank, nth<restriction::restriction_id>(1)}, refusal_ended{}});
+       bank_refused{bank, nth<restriction::restriction_id>(1)}, refusal_ended{},
+       confirmation_requested{}, details_confirmed{}});
 }
 
 }  // namespace resalehub::payout_account

@@ -196,6 +196,7 @@ TEST_CASE_METHOD(erasure_fixture, "an erasure waits for a sale and pays its earn
   skip({});
   CHECK(has_status(seller, "erasing"));
   REQUIRE(send<order::command>(bought, buyer, order::confirm_receipt{})->ok());
+  REQUIRE(send<order::command>(bought, buyer, order::waive_return{})->ok());
   for (int hours = 0; hours < 6; ++hours) skip(std::chrono::hours{1});
   CHECK(has_status(seller, "erased"));
   const auto left = read<balance::query>(balance::derive_id(seller), seller, balance::read{});

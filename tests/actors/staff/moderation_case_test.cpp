@@ -45,6 +45,7 @@ const await_decision about_lamp{lamp_as(content_status::approved, 0)};
 given_case with_duty() {
   auto document = market::default_settings();
   document.duties = market::legal_duties{.notices = {.on = true}};
+  document.duties->notices.clauses.emplace()["fraud"] = "Section 4";
   return given_case{self}.in_market(document);
 }
 given_case noticed() {

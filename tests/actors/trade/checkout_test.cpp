@@ -169,7 +169,8 @@ TEST_CASE("only the buyer can see a checkout") {
                      R"("version":1,)"
                      R"("allowed_actions":["reserve","complete","cancel","update"],)"
                      R"("is_payment_clearing":false,"decline_code":null,)"
-                     R"("dropped_payment_id":null,"bundle_discounts":[],"seller_terms":[]})"));
+                     R"("dropped_payment_id":null,"bundle_discounts":[],"seller_terms":[],)"
+                     R"("other_offer_ids":null})"));
   CHECK(reserved_one().view_for(bob).find(
             R"("reservation_expires_at":"2026-01-01T12:15:00.000Z")") != std::string::npos);
   CHECK(completed_one().view_for(bob).find(R"("order_ids":[")" + to_text(nth<order_id>(1))) !=

@@ -150,7 +150,7 @@ TEST_CASE("a page has nothing of the person who asks for it") {
 TEST_CASE("the link to the next page of a list does not expire") {
   gateway_fixture api;
   const auto anna = api.sign_up("anna");
-  for (int i = 0; i < 25; ++i) api.sell(anna, 4500, 1);
+  for (int i = 0; i < 25; ++i) api.sell(anna, 4500, 1, {{"title", "Lamp " + std::to_string(i)}});
   const auto next_link = [&] {
     const auto page = api.call("GET", "/", as_browser).text;
     const auto begin = page.find("/?cursor=");
@@ -170,13 +170,14 @@ TEST_CASE("a small sitemap is always current, and a large one is kept for a whil
   gateway_fixture api;
   const std::string path = "/sitemaps/listings-0-281474976710656.xml";
   const auto anna = api.sign_up("anna");
+  api.sell(anna, 4500, 1);  // an empty market has no such sitemap
   const auto is_listed_at_once = [&] {
     REQUIRE(api.call("GET", path, as_browser).status == 200);
     const std::string id = api.sell(anna, 4500, 1)["id"];
     return contains(api.call("GET", path + "?" + id, as_browser).text, id);
   };
   CHECK(is_listed_at_once());
-  for (int i = 1; i < 100; ++i) api.sell(anna, 4500, 1);
+  for (int i = 2; i < 100; ++i) api.sell(anna, 4500, 1, {{"title", "Lamp " + std::to_string(i)}});
   CHECK(!is_listed_at_once());
 
   auto again = as_browser;

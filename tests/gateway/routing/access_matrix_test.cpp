@@ -19,8 +19,9 @@ std::map<std::string, std::string> make_callers(gateway_fixture& api) {
   std::map<std::string, gateway_fixture::account> people;
   for (const auto* name : {"buyer", "seller", "other_seller", "suspended", "banned", "deleted"})
     people[name] = api.sign_up(name);
-  for (const auto* name : {"moderator", "support", "administrator"})
-    people[name] = api.sign_up_staff(name, name);
+  people["moderator"] = api.sign_up_staff("mona", "moderator");
+  people["support"] = api.sign_up_staff("sue", "support");
+  people["administrator"] = api.sign_up_staff("ada", "administrator");
   for (const auto& [name, one] : people) tokens[name] = one.token;
   for (const auto* name : {"seller", "other_seller", "suspended", "banned", "deleted"})
     api.sell(people[name], 100, 1);

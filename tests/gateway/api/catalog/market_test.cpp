@@ -222,7 +222,9 @@ TEST_CASE("a filtered page is full while there is more, and the last one says so
   gateway_fixture api;
   const auto anna = api.sign_up("anna");
   for (int i = 0; i < 60; ++i)
-    api.sell(anna, 1000, 1, {{"condition", i % 10 == 0 ? "poor" : "good"}});
+    api.sell(
+        anna, 1000, 1,
+        {{"title", "Bicycle " + std::to_string(i)}, {"condition", i % 10 == 0 ? "poor" : "good"}});
   const auto first = api.call("GET", "/v1/listings?condition=poor&limit=4");
   CHECK(first.body["data"].size() == 4);
   CHECK(first.body["page"]["has_more"] == true);

@@ -463,7 +463,8 @@ TEST_CASE("invalid messages get error frames, and the tenth closes the connectio
     CAPTURE(i);
     REQUIRE(received.size() == 1);
     CHECK(received[0]["type"] == "error");
-    CHECK(received[0].contains("ref") == (bad[i].first.is_object() && bad[i].first.contains("id")));
+    CHECK(received[0].at("ref").is_string() ==
+          (bad[i].first.is_object() && bad[i].first.contains("id")));
     if (i + 1 < bad.size()) CHECK(received[0]["data"]["code"] == bad[i].second);
   }
   CHECK(live.sender->closed == 4400);

@@ -79,7 +79,8 @@ TEST_CASE_METHOD(market_with_places, "a listing gets the coordinates of a place 
   CHECK(locate({{"place", "köln"}}) == point(50'940'000, 6'950'000));
   CHECK(locate({{"place", "50823"}}) == point(50'950'000, 6'930'000));
   CHECK(locate({{"place", "M1 1AE"}}) == point(53'480'000, -2'240'000));
-  CHECK(locate({{"place", "Köln"}, {"coordinates", point(1, 2)}}) == point(1, 2));
+  CHECK(locate({{"place", "Köln"}, {"coordinates", point(10'001, 19'999)}}) ==
+        point(10'000, 20'000));
   for (const auto* uncertain : {"Berg", "Köl", "5066", "At home"})
     CHECK(locate({{"place", uncertain}}).is_null());
   CHECK(locate({{"place", "Köln"}, {"country", "AT"}}).is_null());
