@@ -91,7 +91,7 @@ process::process(const process_environment& environment, const process_machine& 
       defaults.categories.emplace_back().id = of_workload;
     if (!defaults.duties) defaults.duties.emplace();
     defaults.duties->notices.on = true;
-    defaults.safeguards = environment.safeguards;
+    if (environment.safeguards) defaults.safeguards = *environment.safeguards;
     if (const money cost{500, *currency::from_text("EUR")}; environment.has_extras)
       defaults.extras = market::extras_settings{true, {{{}, 1, cost, cost, cost, 90, cost, 90}}};
     if (environment.auctions) defaults.auctions = *environment.auctions;

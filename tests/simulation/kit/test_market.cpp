@@ -3,6 +3,7 @@
 #include "actors/ports/webhook.hpp"
 #include "config/load.hpp"
 #include "gateway/gateway_settings.hpp"
+#include "tests/support/authenticator_app.hpp"
 #include "tests/support/market_facts.hpp"
 
 namespace resalehub::simulation {
@@ -85,12 +86,30 @@ void market_client::use_session(const route_response& session) {
   signed_in_at_ = market_->cluster().now_at(1);
 }
 
+void market_client::add_second_factor() {
+  const auto offer = post("/v1/me/authenticator-key");
+  app_key_ = offer.at("/key");
+  const auto code = testing::app_code_at(app_key_, market_->cluster().now_at(1));
+  post("/v1/me/authenticator", {{"token", offer.at("/token")}, {"code", code}});
+}
+
+void market_client::sign_in_again() {
+  use_session(market_->visitor().post("/v1/auth/login", credentials_));
+  if (app_key_.empty()) return;
+  // No code works twice: the present one may have added the app, and a retry may be refused.
+  const auto code = testing::app_code_at(app_key_, market_->cluster().now_at(1) + 30s);
+  const auto seen = std::exchange(seen_version_, {});
+  finish(start(http_method::post, "/v1/auth/second-factor/code", {{"code", code}}));
+  seen_version_ = seen;
+  market_->come_to_rest();
+}
+
 std::shared_ptr<const route_response> market_client::start(http_method method,
                                                            const std::string& path,
                                                            const json& body) {
   market_->start_cluster();
   if (!token_.empty() && market_->cluster().now_at(1) > signed_in_at_ + story_step_max)
-    use_session(market_->visitor().post("/v1/auth/login", credentials_));
+    sign_in_again();
   http_request request;
   request.method = method;
   const auto mark = path.find('?');
@@ -160,12 +179,19 @@ void test_market::attempt(const http_request& request,
 }
 
 market_client test_market::sign_up(const std::string& name) {
+  if (++sign_ups_ == 6) set_safeguards(*this, {{"forms_per_hour", 1'000'000}});
   market_client person{*this};
   person.credentials_ = {{"email", name + "@example.org"}, {"password", story_password}};
   auto body = person.credentials_;
   body["display_name"] = name;
   person.use_session(person.post("/v1/auth/signup", body));
   return person;
+}
+
+void set_safeguards(test_market& market, const json& values) {
+  auto settings = market.visitor().get("/admin/market").body;
+  settings["safeguards"].update(values);
+  market.visitor().put("/admin/market", settings);
 }
 
 bool test_market::is_at_rest() {

@@ -19,7 +19,7 @@ struct market_options {
   std::uint32_t partitions = 2;
   bool has_chains = true;
   flaky_providers flaky = flaky_providers::none;
-  /// Options of the gateway and the market, such as {"safeguards.enabled", "true"}.
+  /// Options of the gateway and the market, such as {"payments.declines_per_day", "10"}.
   std::vector<std::pair<std::string, std::string>> options = {};
   std::uint32_t machines = 3;
   /// From 1 to `machines`. They get the requests, and the repetitions of each, in turn.
@@ -56,6 +56,10 @@ class market_client {
   /// Makes the next request send this version as If-Match.
   market_client& having_seen(std::uint64_t version);
 
+  /// Adds an authenticator app, which staff need. Call it before the account gets its role. The
+  /// client then proves the app after each sign-in.
+  void add_second_factor();
+
   /// A request in two steps, for races and refusals. `finish` accepts any final status.
   std::shared_ptr<const route_response> start(http_method method, const std::string& path,
                                               const nlohmann::json& body = {});
@@ -68,10 +72,12 @@ class market_client {
   friend class test_market;
   route_response call(http_method method, const std::string& path, const nlohmann::json& body);
   void use_session(const route_response& session);
+  void sign_in_again();
 
   test_market* market_;
   nlohmann::json credentials_;
   std::string token_;
+  std::string app_key_;
   instant signed_in_at_;
   std::optional<std::uint64_t> seen_version_;
 };
@@ -87,7 +93,8 @@ class test_market : private market_setup, public test_cluster {
  public:
   explicit test_market(const market_options& given = {});
 
-  /// The account has the address NAME@example.org and `story_password`.
+  /// The account has the address NAME@example.org and `story_password`. The sixth call lifts the
+  /// safeguard `forms_per_hour`, because a proof of work costs a second.
   market_client sign_up(const std::string& name);
   /// A visitor, who is the operator on paths below /admin and /sandbox.
   market_client visitor() { return market_client{*this}; }
@@ -109,7 +116,11 @@ class test_market : private market_setup, public test_cluster {
   std::deque<simulated_gateway> gateways_;
   std::uint64_t attempts_ = 0;
   std::uint64_t keys_ = 0;
+  int sign_ups_ = 0;
 };
+
+/// Saves these values of the safeguards, and keeps the others.
+void set_safeguards(test_market& market, const nlohmann::json& values);
 
 inline nlohmann::json euro_cents(std::int64_t amount) {
   return {{"amount", amount}, {"currency", "EUR"}};

@@ -14,6 +14,8 @@ using nlohmann::json;
 class buying_crowd {
  public:
   explicit buying_crowd(test_market& market) : market_(market), shop_(market) {
+    // Each person pays for dozens of pieces at once.
+    set_safeguards(market, {{"forms_per_hour", 1000}, {"unpaid_pieces", 1000}});
     set_safeguards(market, {{"unpaid_pieces", 100'000}});  // each buyer pays for many at once
     for (int n = 0; auto& id : listings_)
       id = shop_.sell({{"title", "Bicycle " + std::to_string(++n)}, {"quantity", stock}});

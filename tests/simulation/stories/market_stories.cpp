@@ -196,8 +196,7 @@ void unpaid_auction(small_shop& s) {
 void banned_bidder(small_shop& s) {
   auto rival = s.market.sign_up("rival");
   const auto path = outbid_buyer(s, rival);
-  s.hire("moderator", "moderator")
-      .post("/v1/admin/users/" + rival.id + "/ban", {{"reason", "fraud"}});
+  s.hire("mona", "moderator").post("/v1/admin/users/" + rival.id + "/ban", {{"reason", "fraud"}});
   s.buyer.get(path + "/auction")
       .expect("/price", euro_cents(4000))
       .expect("/my_bid/is_leading", true);
@@ -205,7 +204,7 @@ void banned_bidder(small_shop& s) {
 
 void hindered_auction(small_shop& s) {
   auto rival = s.market.sign_up("rival");
-  auto moderator = s.hire("moderator", "moderator");
+  auto moderator = s.hire("mona", "moderator");
   const auto path = outbid_buyer(s, rival);
   s.seller.post("/v1/me/blocks", {{"user_id", rival.id}});
   s.buyer.get(path + "/auction").expect("/price", euro_cents(4000));
@@ -431,7 +430,7 @@ void paid_extras(small_shop& s) {
 }
 
 void listing_fee(small_shop& s) {
-  auto moderator = s.hire("moderator", "moderator");
+  auto moderator = s.hire("mona", "moderator");
   price_extras(s);
   s.sell();
   moderator.post(
@@ -468,7 +467,7 @@ void webhook(small_shop& s) {
 
 void notice(small_shop& s) {
   set_duties(s, {{"notices", {{"on", true}}}});
-  auto moderator = s.hire("moderator", "moderator");
+  auto moderator = s.hire("mona", "moderator");
   s.admin.post("/v1/notices", {{"target_id", s.listing},
                                {"reason", "fraud"},
                                {"explanation", "This bicycle was stolen from my yard."},
@@ -525,7 +524,7 @@ void wish(small_shop& s) {
 }
 
 void members(small_shop& s) {
-  auto moderator = s.hire("moderator", "moderator");
+  auto moderator = s.hire("mona", "moderator");
   auto settings = s.admin.get("/admin/market").body;
   settings["membership"] = {{"on", true}, {"look", "invited"}, {"list", "approved"}};
   s.admin.put("/admin/market", settings);
@@ -583,7 +582,7 @@ void member_alerts(small_shop& s) {
 }
 
 void moderation(small_shop& s) {
-  auto moderator = s.hire("moderator", "moderator");
+  auto moderator = s.hire("mona", "moderator");
   moderator.post("/v1/admin/rules",
                  {{"name", "All"},
                   {"type", "everything"},
@@ -606,7 +605,7 @@ void moderation(small_shop& s) {
 }
 
 void spam(small_shop& s) {
-  auto moderator = s.hire("moderator", "moderator");
+  auto moderator = s.hire("mona", "moderator");
   const auto messages =
       "/v1/rooms/" + s.buyer.post("/v1/rooms", {{"listing_id", s.listing}}).id() + "/messages";
   const auto* link = "Is it the one at https://example.com/bicycle?";
@@ -623,7 +622,7 @@ void spam(small_shop& s) {
 }
 
 void ban(small_shop& s) {
-  auto moderator = s.hire("moderator", "moderator");
+  auto moderator = s.hire("mona", "moderator");
   s.seller.post("/v1/carts");
   s.seller.post("/v1/me/seller/payout-account");
   s.buyer.post("/v1/listings/" + s.listing + "/offers", {{"amount", euro_cents(3000)}});
@@ -655,6 +654,7 @@ const std::vector<market_story>& market_stories() {
       {"member_alerts", stories::member_alerts},
       {"purchase", stories::purchase},
       {"declined_card", stories::declined_card},
+      {"second_payment", stories::second_payment},
       {"second_tab", stories::second_tab},
       {"offer", stories::offer},
       {"bundle", stories::bundle},
@@ -662,6 +662,7 @@ const std::vector<market_story>& market_stories() {
       {"return", stories::return_parcel},
       {"chargeback", stories::chargeback},
       {"dispute", stories::dispute},
+      {"change_notice", stories::change_notice},
       {"approval", stories::approval},
       {"label", stories::label},
       {"payout", stories::payout, {.options = {{"payouts.first_sales_hold_ms", "86400000"}}}},
@@ -682,7 +683,6 @@ const std::vector<market_story>& market_stories() {
       {"advertising", stories::advertising},
       {"tax_data", stories::tax_data},
       {"spam", stories::spam},
-      {"second_payment", stories::second_payment},
       {"fraud_warning", stories::fraud_warning},
       {"unpaid_auction", stories::unpaid_auction},
       {"banned_bidder", stories::banned_bidder},
@@ -690,7 +690,6 @@ const std::vector<market_story>& market_stories() {
       {"listing_fee", stories::listing_fee},
       {"members", stories::members},
       {"staff_invitation", stories::staff_invitation},
-      {"change_notice", stories::change_notice},
       {"hindered_auction", stories::hindered_auction},
   };
   return all;

@@ -156,6 +156,7 @@ mixed_market::route_call mixed_market::call_on_deal(const known_entity& on, cons
     call.body["outcome"] = draw({"refund_full", "return_then_refund", "replacement"});
   if (action == "accept_proposal") call.body["number"] = shown["proposals"].back()["number"];
   if (action == "ship" || action == "ship_return") call.body["carrier"] = "DHL";
+  if (action == "correct_tracking") call.body["carrier"] = "UPS";
   if (action == "request_return" || action == "reject_return") call.body["reason"] = "Too small.";
   if (action == "request_cancellation") call.body["reason"] = "mistake";
   if (action == "receive_return") call.body["restock"] = true;

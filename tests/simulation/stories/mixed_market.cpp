@@ -13,8 +13,10 @@ mixed_market::mixed_market(std::uint64_t seed, action_counts& taken)
       random_(seed, "mixed"),
       taken_(taken),
       credit_(one_in(2) ? 500 : 5000) {
-  for (const auto* staff : {&owner_, &deputy_})
+  for (auto* staff : {&owner_, &deputy_}) {
+    staff->add_second_factor();
     operator_.put("/admin/users/" + staff->id + "/roles", {{"roles", {"administrator"}}});
+  }
   for (const std::string name : {"ada", "ben", "cleo", "dan", "eva"}) {
     const bool is_abroad = name == "eva";
     auto& one = people_.emplace_back(participant{.client = market_.sign_up(name),

@@ -1,6 +1,6 @@
 #pragma once
 /// A workload that mixes all features (docs/internals/simulation.md). People, staff and the owner
-/// act through the routes with the safeguards on, one step at a time, and days pass. The workload
+/// act through the routes, one step at a time, and days pass. The workload
 /// knows only what it has done and what the routes show. A broken invariant throws
 /// `cluster_failure` with the steps so far. One thread.
 

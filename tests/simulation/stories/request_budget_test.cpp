@@ -18,11 +18,10 @@ using nlohmann::json;
 /// each second, however many requests there are, so it is left out.
 struct live_market : test_market {
   explicit live_market(std::uint32_t nodes)
-      : test_market({.partitions = nodes,
-                     .options = {{"safeguards.enabled", "true"},
-                                 {"payments.declines_per_day", "10"},
-                                 {"auth.write_recheck_ms", "60000"}},
-                     .machines = nodes}) {
+      : test_market(
+            {.partitions = nodes,
+             .options = {{"payments.declines_per_day", "10"}, {"auth.write_recheck_ms", "60000"}},
+             .machines = nodes}) {
     cluster().make_steady();
     start_cluster();
     run_until(
@@ -89,7 +88,6 @@ struct busiest_node {
 busiest_node count_messages(std::uint32_t nodes, virtual_ns purchases_per_s = 80) {
   constexpr std::size_t people_count = 30;
   live_market market{nodes};
-  set_safeguards(market);
   small_shop shop{market};
   std::map<std::size_t, std::pair<market_client, std::string>> people;
   for (int number = 0; people.size() < people_count; ++number) {
@@ -127,7 +125,7 @@ busiest_node count_messages(std::uint32_t nodes, virtual_ns purchases_per_s = 80
 using work_counts = std::map<std::string, std::int64_t>;
 
 /// Returns the work of some frequent actions, by their names.
-std::map<std::string, work_counts> count_work(bool has_safeguards) {
+std::map<std::string, work_counts> count_work() {
   live_market market{3};
   small_shop s{market};
   s.separate_buyer();
@@ -142,7 +140,6 @@ std::map<std::string, work_counts> count_work(bool has_safeguards) {
                 {{"client_msg_id", std::to_string(++sent)}, {"text", text}});
   };
   write(s.seller, 0, "Hello.");
-  set_safeguards(market, {{"on", has_safeguards}});
   const auto entry = market.leader_of(*entity_id_from_text(s.buyer.id));
   market.gateway().route_by([entry](const auto&) { return entry; });
   const auto count = [&](const std::function<void()>& action) {
@@ -172,27 +169,24 @@ std::map<std::string, work_counts> count_work(bool has_safeguards) {
 
 }  // namespace
 
-TEST_CASE("the safeguards add little work to a chat message and a purchase") {
-  const auto without = count_work(false);
-  auto budgets = without;
-  for (auto& [action, counts] : budgets)
-    for (auto& [name, count] : counts) count = count * 105 / 100;
-  // One figure misses these 5 %: a purchase reads the seller's blocks.
-  budgets["purchase"]["queries"] = without.at("purchase").at("queries") + 1;
-  const auto with = count_work(true);
-  for (const auto& [action, counts] : with)
+TEST_CASE("a chat message and a purchase stay within their budget of work") {
+  // Row writes are tenths. They and their bytes have up to 5 % to spare.
+  const auto budget = [](int decisions, int entries, int writes, int bytes, int queries, int proofs,
+                         int messages) {
+    return work_counts{{"decisions", decisions}, {"log entries", entries}, {"row writes", writes},
+                       {"row bytes", bytes},     {"queries", queries},     {"proofs", proofs},
+                       {"messages", messages}};
+  };
+  const std::map<std::string, work_counts> budgets{
+      {"reply", budget(3, 3, 115, 1'650, 0, 0, 45)},
+      {"opening question", budget(3, 3, 115, 1'600, 0, 0, 46)},
+      {"other opening", budget(4, 4, 135, 2'400, 0, 1, 53)},
+      {"purchase", budget(24, 10, 600, 8'550, 3, 1, 82)}};
+  for (const auto& [action, counts] : count_work())
     for (const auto& [name, count] : counts) {
       CAPTURE(action, name);
       CHECK(count <= budgets.at(action).at(name));
     }
-  // The copies of an opening are also counted without the safeguards, so no comparison shows that.
-  for (const std::string action : {"reply", "opening question", "other opening"}) {
-    CAPTURE(action);
-    const bool is_counted = action == "other opening";
-    CHECK(with.at(action).at("decisions") <= (is_counted ? 4 : 3));
-    CHECK(with.at(action).at("queries") == 0);
-    CHECK(with.at(action).at("proofs") <= (is_counted ? 1 : 0));
-  }
 }
 
 TEST_CASE("the requests of a purchase stay within their budget of work") {

@@ -232,7 +232,7 @@ class crowded_market {
   test_market market_;
   random_stream random_;
   small_shop shop_{market_};
-  market_client moderator_ = shop_.hire("moderator", "moderator");
+  market_client moderator_ = shop_.hire("mona", "moderator");
   std::vector<market_client> honest_;
   std::vector<std::string> listings_;  ///< one of each honest person
   std::vector<nuisance> nuisances_;

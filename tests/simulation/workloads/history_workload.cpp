@@ -443,6 +443,10 @@ class history_workload final : public client_workload {
         // New bank details hold the payouts for a day.
         if (const auto now = cluster_.now_at(1); s.held_until > now)
           advance_clocks(s.held_until - now);
+        // A debt in one currency holds them in the other.
+        for (const auto& one : s.currencies)
+          if (const auto sum = one.sums.pending + one.sums.frozen + one.sums.available; sum < 0)
+            response_of(1, step(id, operator_caller, balance::write_off{{-sum, one.currency}}));
         return false;
       }
     } else if (!checkout_id::has_same_kind(id) && !charge_id::has_same_kind(id) &&

@@ -271,6 +271,7 @@ class trick_workload final : public client_workload {
     const auto before = steps.size();
     offer(order::accept{});
     offer(order::ship{{"DHL"}});
+    offer(order::correct_tracking{{"UPS"}});
     offer(order::request_label{{address_}});
     offer(order::cancel_label{});
     if (o.labels && o.labels->outbound)
