@@ -73,6 +73,8 @@ class Prober:
         request = {"body": self.body(operation)} | wrong
         if operation.requires_key and "key" not in wrong:
             request["key"] = fresh_key()
+        if str(operation) == "POST /v1/offers/{id}/accept" and not request.get("if_match"):
+            request["if_match"] = '"v1"'  # it is required
         path_variables = request.pop("path_variables", None)
         try:
             return client.call(
