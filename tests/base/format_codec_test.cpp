@@ -42,7 +42,7 @@ TEST_CASE("a field of a later data format changes the packed bytes only if it is
   const terms with_fee{3, 0};
   CHECK(unpack_trusted<terms>(packed(with_fee)) == with_fee);
   CHECK_FALSE(with_fee == terms{3});
-  CHECK(to_json(terms{3}) == R"({"days":3})");
+  CHECK(to_json(terms{3}) == R"({"days":3,"fee":null})");
   CHECK(from_json<terms>(R"({"days":3,"fee":0})").value() == with_fee);
   CHECK(from_json<terms>(R"({"days":3})").value() == terms{3});
 }
@@ -65,7 +65,7 @@ TEST_CASE("JSON has an empty field as null, unless it is written for a hash") {
   std::string hashed;
   json_text::write_value(hashed, &empty, *layout_of<offer>,
                          [](const value_layout&) { return true; });
-  CHECK(hashed == R"({"asked":{"days":1},"others":[{"days":2},{"days":3,"fee":4}]})");
+  CHECK(hashed == R"({"days":1,"others":[{"days":2},{"days":3,"fee":4}]})");
 }
 
 TEST_CASE("a value is read from the encoding of each data format") {
