@@ -3,6 +3,7 @@
 import json
 
 from harness.codes import confirm
+from harness.visitors import mails_after_sign_up
 from harness.waiting import wait_until
 from playwright.sync_api import expect
 
@@ -36,8 +37,7 @@ def test_a_sale_rings_the_bell_and_appears_in_the_open_inbox(browse, market):
 def test_preferences_are_saved_and_changed_by_an_unsubscribe_link(browse, market):
     seller = market.seller()
     market.person().buy(seller.sell())
-    outbox = f"/sandbox/outbox/mail?to={seller.email}"
-    [mail] = wait_until(lambda: market.operator().get_all(outbox), "the e-mail is sent")
+    [mail] = wait_until(lambda: mails_after_sign_up(market, seller.email), "the e-mail is sent")
     confirm(seller, "change_phone", phone="+4915112345678")
     page = browse(seller, timezone_id="Asia/Tokyo")
     page.set_content(mail["html"])
@@ -74,7 +74,8 @@ def test_push_is_offered_after_a_purchase_and_ends_with_signing_out(browse, mark
         registration.showNotification = async (title, {tag, icon}) => resolve([title, tag, icon]);
         dispatchEvent(new PushEvent('push', {data}));
     })""", message)
-    assert shown == ["On its way", "out_1", "/icon.svg?revision=0"]
+    revision = market.visitor().get("/v1/market/storefront").expect(200)["revision"]
+    assert shown == ["On its way", "out_1", f"/icon.svg?revision={revision}"]
 
     page.goto("/account")
     page.get_by_role("button", name="Sign out").first.click()

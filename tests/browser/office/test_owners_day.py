@@ -50,11 +50,12 @@ def cause_money_problems(machine, stripe, seller, buyer):
     checkout, intent = buy("Desk lamp")
     seller.ship(checkout)
     stripe.open_dispute(intent)
-    stripe.warn_of_fraud(buy("Camera")[1])
+    _, camera = buy("Camera")
     buyer.api.post(f"/v1/orders/{buy('Teapot')[0]['order_ids'][0]}/cancel", {}).expect(200)
     stripe.fail_refund(wait_until(lambda: stripe.find("refund", status="succeeded"), "a refund")[0])
     dispute = f"/v1/disputes/{buyer.open_dispute(seller.ship(buy('Vase')[0]))['id']}"
     wait_until(lambda: seller.api.post(f"{dispute}/escalate").status == 200, "it is escalated")
+    stripe.warn_of_fraud(camera)  # last, because it stops the buyer's purchases
     stripe.book("charge", 1500)
     stripe.find("balance_transaction")[-1]["created"] -= 3600
     machine.operator().post("/admin/books/compare", {}).expect(200)

@@ -42,7 +42,7 @@ def test_operator_adds_and_drains_nodes_and_sees_one_die(browse):
         button(page, "Add a node").click()
         added = region(page, "n4")
         expect(added).to_contain_text("gateway and data · eu-north · #ssd")
-        expect(page.get_by_text("Data format 9")).to_be_visible()
+        expect(page.get_by_text("Data format 10")).to_be_visible()
 
         button(drained, "Drain").click()
         expect(button(drained, "Remove")).to_be_visible()

@@ -2,20 +2,25 @@
 
 from collections.abc import Callable
 
+from harness.node import Node
 from harness.parcels import RECIPIENT, SENDER, Parcel
 from harness.story import Market
 from playwright.sync_api import Page, expect
 from shop.test_shop import button
 
+OPTIONS = {"limits.carrier_requests_per_min": 1}
 PHONE = {"viewport": {"width": 390, "height": 844}}
 
 
 def test_a_refused_address_is_corrected_and_an_outdated_label_replaced(
-    browse: Callable[..., Page], market: Market
+    browse: Callable[..., Page], node: Node, market: Market
 ) -> None:
     sam, ada = market.seller(), market.person()
     sam.api.put("/v1/me/addresses/home", SENDER)
+    Parcel(sam, ada)  # uses the buyer's one check, so the next payment has none
     parcel = Parcel(sam, ada, RECIPIENT | {"line1": "Torstraße", "postal_code": "00001"})
+    node.stop()
+    node.restart({"limits.carrier_requests_per_min": None})
     seller, buyer = browse(sam, **PHONE), browse(ada, **PHONE)
     for page in seller, buyer:
         page.goto(f"/orders/{parcel.order_id}")

@@ -132,7 +132,7 @@ def test_the_next_bidder_buys_an_unpaid_item(clock, seller, buyer, rival, item):
     offer = wait_for_offer(rival, item)
     buyer.api.post_with_key("/v1/checkouts", {"offer_id": offer}).expect(404)
     clock.advance(SHORT_S)
-    wait_for_auction(seller, item, status="unpaid", next_price=euros(2200))
+    wait_for_auction(seller, item, status="unpaid", next_price=euros(2000))
     seller.api.post(f"{auction_path(item)}/offer-to-next").expect(200)
     assert pay_for(buyer, item) == euros(2200)
 

@@ -51,8 +51,10 @@ def test_the_last_node_becomes_a_backup_and_a_new_cluster(start_node, tmp_path):
     survivor.kill()
 
     def check_orders(node):
+        buyer.market = Market(node.http)
+        api = buyer.log_in()[1]  # a restore or a recovery ends all sessions
         for order in orders:
-            Client(node.http, buyer.api.token).get(f"/v1/orders/{order}").expect(200)
+            api.get(f"/v1/orders/{order}").expect(200)
         books.verify(node.admin)
         assert metric(node, "resalehub_money_paused") == 1
 
@@ -84,7 +86,7 @@ def test_a_survivor_that_lacks_partitions_needs_other_folders(start_node):
     assert run_with_options(first, "cluster", "recover", "--also", second.data)[0] == 0
     first.restart()
     for seller in sellers:
-        seller.me()
+        seller.log_in()[1].get("/v1/me").expect(200)
 
 
 def test_one_node_grows_to_three(start_node, tmp_path):

@@ -62,7 +62,8 @@ def test_the_end_of_a_vacation_sends_one_mail_for_all_wishes(seller, buyer):
 
     seller.edit(wished[0], price=euros(1000))
     alone = only_one(notifications, buyer, "wishlist.cheaper")
-    assert alone["link"] == f"/listings/{wished[0]['id']}" and "joined_count" not in alone["data"]
+    assert alone["link"] == f"/listings/{wished[0]['id']}"
+    assert alone["data"]["joined_count"] is None
 
 
 def test_moved_listings_are_one_notification(start_node):

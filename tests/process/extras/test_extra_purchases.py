@@ -158,7 +158,7 @@ def test_extras_are_off_at_first_and_then_limit_declines(start_node: Callable[..
     buy(sam, body_of(card=DECLINED_CARD), "failed")
     buy(sam, body_of(card=CARD_WITH_SECOND_STEP), "action_required")
     # The open payment may still be declined, so it counts.
-    assert buy(sam, body_of(), "failed")["decline_code"] == "too_many_declines"
+    assert buy(sam, body_of(sam.sell()), "failed")["decline_code"] == "open_payments"
 
 
 def test_going_live_removes_the_extras_of_the_trial(start_node: Callable[..., Node]) -> None:

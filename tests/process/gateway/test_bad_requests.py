@@ -322,6 +322,8 @@ def test_every_route_refuses_a_missing_required_body(prober):
             prober.expect(one, response, 409, "invalid_transition")
         elif str(one) == "POST /admin/join-tokens":  # works only after `resalehub setup`
             prober.expect(one, response, 409, "invalid_transition")
+        elif one.pattern.endswith("/payout-account/discard"):  # works only after a password reset
+            prober.expect(one, response, 409, "invalid_transition")
         elif str(one).startswith("POST /admin/restore/"):  # works only after a restore
             prober.expect(one, response, 409, "invalid_transition")
         else:

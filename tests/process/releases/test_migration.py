@@ -18,11 +18,15 @@ import pytest
 from harness import books, format2, releases
 from harness.client import Client, fresh_key
 from harness.node import Node, binary, clean_environment, free_port, run_program
+from harness.safeguards import lift
 from harness.shims import ShiftedClock
 from harness.story import CARD, PASSWORD, Market, Person, bicycle
 from harness.waiting import wait_until
 
 MAIN_CURRENCY = "CHF"  # that of most listings
+
+
+RENAMED = {"checkout.hold_ms": "checkout.reservation_ms"}  # as docs/operate/format2.md asks
 
 
 class OldMarket:
@@ -32,7 +36,7 @@ class OldMarket:
         self.folder, self.clock = folder, clock
         self.recording = format2.extract(name, folder / "old")
         self.config = folder / "old.toml"
-        self.config.write_text("".join(f"{option} = {json.dumps(value)}\n"
+        self.config.write_text("".join(f"{RENAMED.get(option, option)} = {json.dumps(value)}\n"
                                        for option, value in self.recording["options"].items()))
         clock.advance(self.recording["stopped_at"] + 3600 - int(time.time()))
 
@@ -153,6 +157,7 @@ def differences(recorded, now, place):
 
 
 def changed_answers(node, recording, people):
+    lift(node, "mixed_pages")  # the recorded lists are in the order of time
     releases.wait_for_search(node)
     clients = {"visitor": Client(node.http)} | {name: one.api for name, one in people.items()}
     return [change for caller, answers in recording["answers"].items()
@@ -223,6 +228,7 @@ def test_a_checkout_in_progress_ends_as_its_stored_payment_says(old, migrated):
 
 
 def test_a_sign_up_in_progress_holds_if_it_has_claimed_its_address(old, migrated):
+    lift(migrated, "forms_per_hour")
     sign_ups = old.recording["rush"]["sign_ups"]
     assert {"registering", "registering, claimed"} <= {one["stage"] for one in sign_ups}
     for one in sign_ups:

@@ -33,7 +33,7 @@ def read(market, path, secret):
 def test_the_secret_is_refused_in_the_query(market):
     path, secret = open_ticket(market, "vera@example.org")
     assert read(market, path, secret).expect(200)["subject"] == "Locked out"
-    market.visitor().get(f"{path}?secret={secret}").expect_problem(400, "invalid_parameter")
+    market.visitor().get(f"{path}?secret={secret}").expect_problem(400, "unknown_parameter")
 
 
 def test_a_link_expires_but_not_before_the_time_for_an_appeal(node, market, clock):

@@ -90,7 +90,11 @@ class auction_workload final : public client_workload {
     const auto on_response = [this, reader = request.by, then](const client_response& response) {
       if (!response || !*response)
         return report_violation("A1", "a request was " + describe_outcome(response));
-      check_secrecy(reader, "a reply", (*response)->bytes);
+      // The seller may know the price at which the item can be offered to the next bidder.
+      auto shown = decode_any_format<auctions::view>((*response)->bytes);
+      const bool has_next_price = reader == seller_ && shown && shown->next_price;
+      if (has_next_price) shown->next_price.reset();
+      check_secrecy(reader, "a reply", has_next_price ? packed(*shown) : (*response)->bytes);
       then(**response);
     };
     send(request, on_response, setup_retries);
