@@ -22,6 +22,7 @@ from demo.client import fresh_key
 
 PRICE = {"amount": 900, "currency": "EUR"}
 RETRY_SECONDS_MAX = 300
+SIGN_UPS_AT_ONCE = 8  # all sign-ups are counted by one entity, which a slow disk holds up
 
 
 class Failure(Exception):
@@ -115,7 +116,10 @@ async def publish(shop: str, seller_token: str, number: int, quantity: int) -> s
 
 async def run_sale(shop: str, seller_token: str, count: int) -> None:
     side = math.ceil(math.sqrt(count))
-    tokens = await asyncio.gather(*(sign_up(shop) for _ in range(side)))
+    tokens: list[str] = []
+    while len(tokens) < side:
+        batch = min(SIGN_UPS_AT_ONCE, side - len(tokens))
+        tokens += await asyncio.gather(*(sign_up(shop) for _ in range(batch)))
     listings = await asyncio.gather(*(publish(shop, seller_token, n, side) for n in range(side)))
 
     responses: list[Response] = []
