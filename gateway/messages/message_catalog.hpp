@@ -28,8 +28,8 @@ using messages_by_key = std::map<std::string, std::string>;
 const std::map<std::string, messages_by_key>& built_in_messages();  ///< by language
 const messages_by_key& english_messages();
 
-/// Returns true for the texts of messages with a code or a security warning. While the safeguards
-/// are on, the owner cannot reword them: a stolen session could make them ask for the code.
+/// Returns true for the texts of messages with a code or a security warning. The owner cannot
+/// reword them: a stolen session could make them ask for the code.
 bool is_security_text(std::string_view key);
 
 /// Returns the placeholders that a text for this key may use: those of the English one, and

@@ -32,8 +32,7 @@ task<result<std::optional<cached_session>>> authenticate(loop_state& loop,
 bool uses_cookie_auth(const http_request& request);
 
 bool is_fresh(const loop_state& loop, const cached_session& session, freshness wanted);
-/// Returns the time before which all sessions have ended: that of the last restore while the
-/// safeguards are on, else 1970.
+/// Returns the time before which all sessions have ended: that of the last restore, or 1970.
 instant sessions_valid_since(const gateway_services& shared);
 /// Asks the user entity for the rights of a session. Fails with session_revoked if it has ended,
 /// or if its number now belongs to another session or key.

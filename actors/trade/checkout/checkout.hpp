@@ -42,8 +42,7 @@ struct completion_body {
   //! The total that the buyer has seen, with fees, discounts and shipping. Required with
   //! `payment_method`. Another total is refused with `price_changed`.
   std::optional<price> expected_total = {};
-  //! If true, nothing is paid if the carrier refuses a parcel. The default is false, but a market
-  //! with the safeguards always checks.
+  //! Has no effect: a parcel that the carrier refuses is never paid for.
   std::optional<bool> check_parcels = {};
 };
 //! Starts a checkout from exactly one of `cart_id`, `listing_id` and `offer_id`.

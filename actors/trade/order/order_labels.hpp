@@ -56,8 +56,9 @@ void end_undelivered(draft& d);
 /// Ends the return without a refund and returns true, if `is_return_undelivered`.
 bool end_undelivered_return(draft& d);
 
-/// Returns how much of a refund of `amount` can pay for the buyer's labels. With the safeguards,
-/// that leaves out the money that pays for the seller's labels, or one postage would pay for both.
+/// Returns how much of a refund of `amount` can pay for the buyer's labels. With safeguards in its
+/// terms, that leaves out the money that pays for the seller's labels, or one postage would pay for
+/// both.
 std::int64_t withholdable_part(const state& s, std::int64_t amount);
 /// Keeps what the buyer owes for labels from a refund of `amount`, and returns the rest.
 std::int64_t withhold_return_postage(draft& d, std::int64_t amount, refund_cause cause);

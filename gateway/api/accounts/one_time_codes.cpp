@@ -302,8 +302,7 @@ std::vector<route> one_time_code_routes() {
        .allows_suspended = true},
       {.at = {post, "/v1/auth/verify-email"},
        .summary = "Verifies your e-mail address with the link that the sign-up has mailed.",
-       .description = "`secret` is the part of the link after `#`, and is valid for 30 days. Only "
-                      "a market with safeguards sends this mail.",
+       .description = "`secret` is the part of the link after `#`, and is valid for 30 days.",
        .handler = with_body<verify_by_link>,
        .problems = {code::forbidden, code::invalid_otp},
        .example_values = R"({"secret": "1798732800000.q0lQ3T8rZk1mW5xYb7NcVg"})",

@@ -1,6 +1,6 @@
 #pragma once
-/// The built-in rules against scams and spam (docs/rules/strangers.md). With the safeguards they
-/// hold content; without them they only open a case. Counts are quotas, so they hold across nodes,
+/// The built-in rules against scams and spam (docs/rules/strangers.md). With `spam_holds` they
+/// hold content, and otherwise they only open a case. Counts are quotas, so they hold across nodes,
 /// and a retry counts once. Call all functions on the given loop; arguments must exist until the
 /// result has been awaited.
 

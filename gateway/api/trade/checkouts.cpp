@@ -420,8 +420,8 @@ api_resource checkout_routes() {
                "the payment that `meta.payment_id` names. If `payment_pending` has "
                "`meta.checkout_id`, you are paying for one of the listings in that checkout. "
                "Otherwise this checkout "
-               "has `is_payment_clearing` until the money arrives or the debit fails. A market "
-               "with safeguards answers `delivery_unavailable` if the carrier refuses a parcel.",
+               "has `is_payment_clearing` until the money arrives or the debit fails. The market "
+               "answers `delivery_unavailable` if the carrier refuses a parcel.",
            .key = idempotency_key_rule::required,
            .handler = with_body<complete_checkout>,
            .responses = {json_response_spec<checkout::view>()},
