@@ -25,6 +25,7 @@ export function compileFile(messages: Record<string, string>): MessageGroup {
  * loads the further ones. web/tests/first_texts.test.ts finds a missing entry.
  */
 export const firstTexts = [
+  'credit.ask',
   ...['actions', 'auctionCard', 'browse', 'conditions', 'legal', 'nav', 'notFound', 'problems', 'staff', 'states'],
   ...[
     'ads.sponsored',
