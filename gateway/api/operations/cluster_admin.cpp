@@ -212,7 +212,7 @@ handler_result list_replicas(request_context& context) {
                           .is_leader = log.node == group.leader,
                           .index = log.index,
                           .behind = longest - log.index});
-      if (log.snapshot_bytes) replicas.back().snapshot_bytes = *log.snapshot_bytes;
+      replicas.back().snapshot_bytes = log.snapshot_bytes;
     }
   }
   co_return json_response(200, replicas);
