@@ -55,7 +55,7 @@ server::server(const settings& all, const std::filesystem::path& data,
       log_(data / "server.log"),
       process_(with_ports(command_line(all, data, options), http_, admin_), log_) {
   wait_until_ready();
-  change_settings(*this, unlimited_sign_ups);
+  change_settings(*this, for_one_address);
 }
 
 void server::wait_until_ready() {

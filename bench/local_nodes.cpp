@@ -105,7 +105,7 @@ local_nodes::local_nodes(const settings& all, const std::filesystem::path& place
       printed);
   read_nodes_from(up, printed);
   wait_until_balanced();
-  change_settings(*this, unlimited_sign_ups);
+  change_settings(*this, for_one_address);
 }
 
 local_nodes::~local_nodes() {

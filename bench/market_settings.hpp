@@ -10,9 +10,9 @@
 namespace resalehub::bench {
 
 /// All of a benchmark's people sign up from one address within minutes. Each would need a second of
-/// processor time for the proof of work.
-inline constexpr std::string_view unlimited_sign_ups =
-    R"({"safeguards":{"forms_per_hour":1000000}})";
+/// processor time for the proof of work, and together they reserve more than one address may.
+inline constexpr std::string_view for_one_address =
+    R"({"safeguards":{"forms_per_hour":1000000,"unpaid_pieces":100000}})";
 /// For sellers who publish hundreds of listings with one photo, or of random words.
 inline constexpr std::string_view without_spam_holds = R"({"safeguards":{"spam_holds":false}})";
 inline constexpr std::string_view with_spam_holds = R"({"safeguards":{"spam_holds":true}})";
