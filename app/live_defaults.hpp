@@ -1,6 +1,6 @@
 #pragma once
-/// What a node with live payments creates if its options lack it: a token for the admin listener,
-/// and local backups. Both are kept in the data directory, where the other commands find them. A
+/// Gives a node with live payments a token for the admin listener and local backups, if its options
+/// lack them. Both are kept in the data directory, where the other commands find them. A
 /// market that is only going live gets no local backups, because start_checks.hpp refuses it. The
 /// functions wait for the disk; any thread.
 

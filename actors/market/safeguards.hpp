@@ -66,7 +66,7 @@ RESALEHUB_DESCRIBE(safeguard_settings, on, credit, postage_without_fee, coupon_b
                    mixed_pages, contacts_per_day, unpaid_pieces, forms_per_hour, declines_per_hour,
                    currency)
 
-/// What decides about the safeguards besides the owner's document.
+/// The option and the payment mode, which decide with the owner's choice whether safeguards are on.
 struct safeguard_policy {
   bool is_on_by_default = true;  ///< for a document without safeguards
   bool is_required = false;      ///< they are on whatever the document says
