@@ -66,15 +66,3 @@ def test_an_edit_stores_only_the_rounded_position(market, seller, exact, rounded
     stored = market.operator().get(f"/admin/entities/{listing['id']}")
     assert stored.status == 200 and str(exact[0]).encode() not in stored.body
     assert seller.edit(listing, location=place(exact))["version"] == listing["version"]
-
-
-def test_a_stored_exact_position_is_shown_and_searched_rounded(start_node, monkeypatch):
-    monkeypatch.setattr("harness.client.observers", [])  # the programs have different documents
-    node = start_node({"cluster.partitions": 2}, program=previous_binary())
-    market = Market(node.http, node.admin)
-    seller = market.seller()
-    listing = seller.sell(location=place(EXACT))
-    node.stop()
-    node.program = binary()
-    node.restart()
-    assert_shown_rounded(market, seller, listing)

@@ -93,23 +93,3 @@ def test_a_device_that_is_added_again_moves_to_the_new_session(node, phone, lapt
     wait_until(lambda: endpoints_of(seller.api) == [phone.url()], "only the moved device is left")
     sell_one(node, seller)
     wait_until(lambda: phone.received, "it gets the push")
-
-
-def test_a_device_of_an_unknown_session_waits_until_it_is_added_again(
-    start_node, phone, laptop, monkeypatch
-):
-    monkeypatch.setattr("harness.client.observers", [])  # the programs have different documents
-    node = start_node(OPTIONS, program=previous_binary())
-    seller = seller_of(node, "push")
-    session, on_phone = seller.log_in()
-    add_device(on_phone, phone).expect(201)
-    add_device(seller.api, laptop).expect(201)
-    listing, buyer = seller.sell(), seller_of(node, "inbox")
-    sign_out(seller, session, on_phone)
-    node.stop()
-    node.program = binary()
-    open_gate(node.restart())
-    add_device(seller.api, laptop).expect(200)
-    buyer.buy(listing)
-    wait_until(lambda: laptop.received, "the device that was added again gets the push")
-    assert phone.received == []

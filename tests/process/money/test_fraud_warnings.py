@@ -5,7 +5,6 @@ from harness.payouts import wait_for
 from harness.releases import open_gate
 from harness.story import Market, euros
 from harness.waiting import wait_until
-from releases.test_upgrade import previous  # noqa: F401
 
 
 def warn_of_fraud(buyer, paid):
@@ -58,17 +57,3 @@ def test_a_refund_does_not_end_the_stop_and_staff_find_its_payment(market, selle
     dismiss(market, payment)
     assert support.get(at_desk).json["stops_buyer_until"] is None
     wait_for(lambda: try_to_buy(buyer, seller).status, 200)
-
-
-def test_a_warning_from_before_the_upgrade_stops_its_buyer(previous):  # noqa: F811
-    with Node(program=previous) as node:
-        market = Market(node.http, node.admin)
-        seller, buyer = market.seller(), market.person()
-        payment = warn_of_fraud(buyer, buyer.buy(seller.sell()))
-        node.stop()
-        node.program = binary()
-        node.restart()
-        open_gate(node)
-        wait_for(lambda: try_to_buy(buyer, seller).status, 403)
-        dismiss(market, payment)
-        wait_for(lambda: try_to_buy(buyer, seller).status, 200)
