@@ -46,8 +46,8 @@ def use_account(person):
     api.put(f"/v1/me/addresses/{canary('address id')}", address_of(person)).expect(201)
     api.post("/v1/auth/login", {"email": person.email, "password": PASSWORD},
              headers={"User-Agent": canary("browser")}).expect(200)
-    api.post_with_key("/v1/auth/signup", {"email": person.email, "password": PASSWORD,
-                                          "display_name": person.name}).expect(409)
+    person.market.post_form("/v1/auth/signup", {"email": person.email, "password": PASSWORD,
+                                                "display_name": person.name}, api).expect(409)
     api.post("/v1/devices", {"endpoint": f"https://127.0.0.1/{canary('device')}",
                              "keys": {"p256dh": "B" * 87, "auth": "A" * 22}}).expect(201)
     api.post("/v1/me/saved-searches", {"q": canary("search")}).expect(201)
