@@ -106,6 +106,8 @@ def protections_of(containers: Containers, start: Start, mail: MailServer) -> di
     token_file = start.token_file or data / "admin-token"
     assert start.token_file or token_file.stat().st_mode & 0o777 == 0o600
     flags = ["--token", f"file:{token_file}"] if start.token_file else []
+    operator = Client(admin, token_file.read_text().strip())
+    wait_until(lambda: operator.get("/admin/nodes").expect(200), "the cluster is founded", 30)
     status, nodes, error = run_program("ctl", "nodes", "--admin", admin, *flags,
                                        environment={"RESALEHUB_DATA_DIR": str(data)})
     assert status == 0 and "active" in nodes, error
@@ -114,7 +116,6 @@ def protections_of(containers: Containers, start: Start, mail: MailServer) -> di
         return Client(http).get("/v1/market/storefront").expect(200)["safeguards"]["on"]
 
     found["safeguards"] = has_safeguards()
-    operator = Client(admin, token_file.read_text().strip())
     settings = operator.get("/admin/market").expect(200)
     operator.put("/admin/market", settings | {"safeguards": {"on": False}}).expect(409, 422)
     found["safeguards_after_turning_off"] = has_safeguards()
