@@ -977,7 +977,8 @@ struct options {
       "payouts.amount_min",
       100,
       {1, 1'000'000'000},
-      "Smallest payout in minor units. A seller keeps the value of their latest onboarding."};
+      "Smallest payout in minor units of the market's currency; the default is the worth of one "
+      "euro. A seller keeps the value of their latest onboarding."};
   option<std::vector<std::string>> payouts_countries{
       all,
       "payouts.countries",
@@ -1015,8 +1016,8 @@ struct options {
       "ads.credit",
       2000,
       {0, 1'000'000'000},
-      "Debt in minor units at which a seller's campaigns pause. A campaign keeps the value of its "
-      "latest edit."};
+      "Debt at which a seller's campaigns pause, in minor units of the market's currency; the "
+      "default is the worth of 20 euros. A campaign keeps the value of its latest edit."};
   option<std::int64_t> verify_read_bytes{
       all,
       "verify.read_bytes",

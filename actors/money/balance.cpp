@@ -157,10 +157,12 @@ instant end_of_hold(const state& s, const context& ctx) {
   return pays_at_once(ctx) ? instant{} : s.held_until;
 }
 
-/// Returns the smallest amount that the schedule pays out.
+/// Returns the smallest amount that the schedule pays out. Its own is in the market's currency.
 std::int64_t minimum_of(const state& s, currency unit, const context& ctx) {
   const auto& minimum = s.destination.minimum;
-  return std::max(schedule_of(s, ctx).amount_min,
+  const money own{schedule_of(s, ctx).amount_min,
+                  ctx.settings ? ctx.settings->document().currency : unit};
+  return std::max(rough_worth(own, unit),
                   minimum && minimum->currency == unit ? minimum->amount : 0);
 }
 

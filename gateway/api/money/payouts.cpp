@@ -10,6 +10,7 @@
 #include "actors/money/payout_account.hpp"
 #include "actors/sandbox/sandbox_payout.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
+#include "gateway/api/shared/option_amounts.hpp"
 #include "gateway/api/shared/terms_in_force.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -45,12 +46,18 @@ struct onboarding_body {
 };
 RESALEHUB_DESCRIBE(onboarding_body, country)
 
+std::int64_t default_payout_minimum(const request_context& context) {
+  const auto& services = context.services();
+  return amount_of_option(services.options.set->payouts_amount_min,
+                          services.settings()->document().currency);
+}
+
 handler_result start_onboarding(request_context& context, const onboarding_body& body) {
   CO_TRY_VOID(co_await check_seller(context));
   const auto& options = context.services().options;
   payout_account::onboard command{.country = {},
                                   .schedule = {.interval_ms = *options.set->payouts_interval_ms,
-                                               .amount_min = *options.set->payouts_amount_min}};
+                                               .amount_min = default_payout_minimum(context)}};
   if (const auto& country = body.country) command.country = country->value;
   const auto& allowed = *context.services().current().payouts_countries;
   if (body.country && !allowed.empty() && std::ranges::count(allowed, command.country) == 0)
@@ -121,7 +128,7 @@ handler_result read_default_terms(request_context& context) {
                             .first_sales = *set.payouts_first_sales,
                             .first_sales_hold_ms = *set.payouts_first_sales_hold_ms,
                             .payout_interval_ms = *set.payouts_interval_ms,
-                            .payout_minimum = *set.payouts_amount_min};
+                            .payout_minimum = default_payout_minimum(context)};
   co_return json_response(200, shown);
 }
 

@@ -1,6 +1,7 @@
 #include "actors/market/active_settings.hpp"
 #include "actors/promotion/campaign.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
+#include "gateway/api/shared/option_amounts.hpp"
 #include "gateway/api/shared/removals.hpp"
 #include "gateway/auth/ad_token.hpp"
 #include "gateway/routing/entity_lists.hpp"
@@ -20,9 +21,9 @@ namespace {
 
 campaign::terms advertising_terms(const request_context& context) {
   const auto& options = context.services().options;
-  return {
-      .bid_min = {*options.set->ads_bid_min, context.services().settings()->document().currency},
-      .credit = *options.set->ads_credit};
+  const auto main = context.services().settings()->document().currency;
+  return {.bid_min = {*options.set->ads_bid_min, main},
+          .credit = amount_of_option(options.set->ads_credit, main)};
 }
 
 task<result<bool>> owns_listings(const request_context& context,

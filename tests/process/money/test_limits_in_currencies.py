@@ -4,7 +4,7 @@ import pytest
 
 from harness.client import Client
 from harness.market import change_market
-from harness.payouts import wait_for
+from harness.payouts import onboard, wait_for
 from harness.story import Market
 from money.deals import Deal
 
@@ -54,3 +54,20 @@ def test_a_cost_in_forints_uses_its_worth_of_a_credit_in_euros(start_node):
         deal = Deal(seller, buyer, (sell(seller, "HUF", 4_000_000, 0), 1))
         deal.act(buyer, "cancel").expect(200)
         wait_for(lambda: buyer.api.get("/v1/me/credit").expect(200)["costs"], 325 * count)
+
+
+def test_the_smallest_payout_has_one_worth_in_all_currencies(start_node):
+    node = start_node(SMALL | {"catalog.currency": "HUF"})
+    market = Market(node.http, node.admin)
+    seller, buyer = market.seller(), market.person()
+    onboard(seller)
+    for currency, price in ("HUF", 1_000_000), ("EUR", 2500):
+        Deal(seller, buyer, (sell(seller, currency, price, 0), 1))
+
+    def minimums():
+        shown = seller.api.get("/v1/me/seller/balance").expect(200)["balances"]
+        return {one["pending"]["currency"]: one["minimum_payout"]["amount"] for one in shown}
+
+    wait_for(minimums, {"HUF": 40_000, "EUR": 100})
+    change_market(node, terms={"payout_minimum": 1_000_000})
+    wait_for(minimums, {"HUF": 1_000_000, "EUR": 2500})
