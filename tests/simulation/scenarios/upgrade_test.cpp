@@ -162,6 +162,38 @@ TEST_CASE("a command, field or query of the new format is refused until the gate
   CHECK(ask(bell::count_mutes{})->bytes == "3");
 }
 
+TEST_CASE("a key from before the gate is recognised at every node after it") {
+  old_cluster nodes(GENERATE(1u, 2u, 3u), milliseconds{0});
+  for (const auto machine : {1u, 2u, 3u}) nodes.install(machine, data_format);
+  const entity_id door{.kind = bell::kind.prefix, .slot = 1, .unique = {1}};
+  const auto send = [&](machine_number to, const request_envelope& request) {
+    for (;; nodes.run_for(milliseconds{100}))
+      if (const auto got = nodes.send_once(to, request);
+          got && (*got || !got->problem().retryable()))
+        return *got;
+  };
+  request_envelope request{.to = door, .mode = request_mode::keyed};
+  request.body = packed(bell::command{bell::ring{}});
+  const request_identity former{.id = derive_request_id("former"), .fingerprint = 1};
+  request.id = former.id;
+  request.fingerprint = former.fingerprint;
+  CHECK(send(1, request));
+
+  nodes.cluster().at(1).running->actors().open_format_gate();
+  nodes.run_until("the gate is open", [&] { return nodes.count_open() == 3; });
+  nodes.crash_machine(nodes.leader_of(door));
+  request.id = derive_request_id("present");
+  for (const auto machine : {1u, 2u, 3u}) {
+    request.fingerprint = 2;
+    request.second_identity = former;
+    CHECK(send(machine, request));
+    request.fingerprint = 3;
+    request.second_identity = request_identity{.id = former.id, .fingerprint = 4};
+    CHECK(send(machine, request).problem().code == code::idempotency_key_reused);
+  }
+  CHECK(nodes.query(door, bell::query{bell::count_rings{}})->bytes == "1");
+}
+
 TEST_CASE("a delivery of the new format passes a node that has not learned of the open gate") {
   const request_envelope delivery{.to = {.kind = bell::kind.prefix},
                                   .by = {.kind = order_id::kind, .unique = {1}},

@@ -1,5 +1,7 @@
 #include "tests/simulation/stories/market_stories.hpp"
 
+#include "actors/money/payout_account.hpp"
+
 namespace resalehub::simulation {
 namespace stories {
 namespace {
@@ -297,22 +299,37 @@ void chargeback(small_shop& s) {
   s.seller.get("/v1/me/seller/balance").expect("/balances/0/frozen", euro_cents(0));
 }
 
-void label(small_shop& s) {
-  const auto parcel = s.sell({{"delivery", {{"size", "small"}, {"from", "DE"}}}});
-  const auto buy_with_label = [&] {
-    auto order =
-        s.pay(s.check_out({{"listing_id", parcel},
-                           {"quantity", 1},
-                           {"address", address()},
-                           {"shipments", {{{"seller_id", s.seller.id}, {"method", "standard"}}}}}));
-    s.seller.post(order + "/label", address());
-    return order;
-  };
-  s.seller.post(buy_with_label() + "/cancel");
-  const auto order = buy_with_label();
+std::string buy_with_label(small_shop& s, const std::string& listing) {
+  auto order =
+      s.pay(s.check_out({{"listing_id", listing},
+                         {"quantity", 1},
+                         {"address", address()},
+                         {"shipments", {{{"seller_id", s.seller.id}, {"method", "standard"}}}}}));
+  s.seller.post(order + "/label", address());
+  return order;
+}
+
+void scan_parcel(small_shop& s, const std::string& order, const char* kind) {
   s.admin.post(
       "/sandbox/shipments/" + s.seller.get(order).at("/labels/outbound/shipment_id") + "/scans",
-      {{"kind", "accepted"}});
+      {{"kind", kind}});
+}
+
+void failed_delivery(small_shop& s) {
+  const auto order = buy_with_label(s, s.sell({{"delivery", {{"size", "small"}, {"from", "DE"}}}}));
+  scan_parcel(s, order, "accepted");
+  scan_parcel(s, order, "delivery_failed");
+  for (int week = 0; week < 5; ++week) s.market.skip(days{7});
+  expect_status(s.buyer, order, "shipped");
+  scan_parcel(s, order, "returned_to_sender");
+  expect_status(s.buyer, order, "cancelled");
+}
+
+void label(small_shop& s) {
+  const auto parcel = s.sell({{"delivery", {{"size", "small"}, {"from", "DE"}}}});
+  s.seller.post(buy_with_label(s, parcel) + "/cancel");
+  const auto order = buy_with_label(s, parcel);
+  scan_parcel(s, order, "accepted");
   s.buyer.post(order + "/confirm-receipt");
   expect_status(s.buyer, order, "received");
   s.seller.post("/v1/refunds", {{"order_id", s.buyer.get(order).id()}});
@@ -333,6 +350,27 @@ void payout(small_shop& s) {
   s.seller.get("/v1/me/seller/payouts")
       .expect("/data/0/status", "paid")
       .expect("/data/0/amount", euro_cents(3600));
+}
+
+/// Details from before a password reset get no money until the seller confirms or replaces them.
+template <class Decision>
+void doubted_bank(small_shop& s) {
+  const auto seller = *entity_id_from_text(s.seller.id);
+  const auto send = [&](const payout_account::command& command) {
+    if (!s.market.execute(payout_account::derive_id({seller.slot, seller.unique}), command,
+                          {.caller = seller, .machine = 0, .expected_version = {}}))
+      throw cluster_failure("the payout account refuses its seller");
+    s.market.come_to_rest();
+  };
+  s.seller.post("/v1/me/seller/payout-account");
+  send(payout_account::request_confirmation{});
+  earn_and_pay_out(s, "pays");
+  s.seller.get("/v1/me/seller/payouts").expect("/data", json::array());
+  send(Decision{});
+  s.seller.post("/v1/me/seller/payout-account");
+  s.seller.put("/v1/sandbox/bank", {{"behaviour", "pays"}});
+  s.market.skip(days{20});
+  s.seller.get("/v1/me/seller/payouts").expect("/data/0/amount", euro_cents(3600));
 }
 
 void failed_payout(small_shop& s) {
@@ -667,6 +705,9 @@ const std::vector<market_story>& market_stories() {
       {"label", stories::label},
       {"payout", stories::payout, {.options = {{"payouts.first_sales_hold_ms", "86400000"}}}},
       {"failed_payout", stories::failed_payout},
+      {"confirmed_bank", stories::doubted_bank<payout_account::confirm_details>},
+      {"discarded_bank", stories::doubted_bank<payout_account::discard_details>},
+      {"failed_delivery", stories::failed_delivery},
       {"moderation", stories::moderation},
       {"ban", stories::ban},
       {"deletion", stories::deletion},
