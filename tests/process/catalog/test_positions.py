@@ -3,8 +3,6 @@
 import pytest
 
 from harness.imports import listings, run_import
-from harness.node import binary, previous_binary
-from harness.story import Market
 from harness.waiting import wait_until
 
 EXACT, ROUNDED = (52_516_275, 13_374_904), (52_520_000, 13_370_000)
@@ -34,13 +32,24 @@ def hits_near(market, seller, position, more=""):
 
 def assert_shown_rounded(market, seller, listing):
     visitor = market.visitor()
-    [hit] = wait_until(lambda: hits_near(market, seller, ROUNDED), "the search finds the listing")
+    [hit] = wait_until(
+        lambda: hits_near(market, seller, ROUNDED), "the search finds the listing"
+    )
     assert (position_of(hit), hit["distance_m"]) == (ROUNDED, 0)
-    assert position_of(visitor.get(f"/v1/listings/{listing['id']}").expect(200)) == ROUNDED
+    assert (
+        position_of(visitor.get(f"/v1/listings/{listing['id']}").expect(200)) == ROUNDED
+    )
     # This point is 0.9 km from the exact position, and 1.3 km from the rounded one.
     assert hits_near(market, seller, (52_508_300, EXACT[1]), "&radius_km=1") == []
-    for path in "/v1/listings", f"/listings/{listing['id']}", f"/people/{seller.id}", "/":
-        assert str(EXACT[0]).encode() not in visitor.exchange("GET", path, None, {}).body, path
+    for path in (
+        "/v1/listings",
+        f"/listings/{listing['id']}",
+        f"/people/{seller.id}",
+        "/",
+    ):
+        assert (
+            str(EXACT[0]).encode() not in visitor.exchange("GET", path, None, {}).body
+        ), path
 
 
 def test_the_api_rounds_a_position(market, seller):
