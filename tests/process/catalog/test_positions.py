@@ -32,24 +32,13 @@ def hits_near(market, seller, position, more=""):
 
 def assert_shown_rounded(market, seller, listing):
     visitor = market.visitor()
-    [hit] = wait_until(
-        lambda: hits_near(market, seller, ROUNDED), "the search finds the listing"
-    )
+    [hit] = wait_until(lambda: hits_near(market, seller, ROUNDED), "the search finds the listing")
     assert (position_of(hit), hit["distance_m"]) == (ROUNDED, 0)
-    assert (
-        position_of(visitor.get(f"/v1/listings/{listing['id']}").expect(200)) == ROUNDED
-    )
+    assert position_of(visitor.get(f"/v1/listings/{listing['id']}").expect(200)) == ROUNDED
     # This point is 0.9 km from the exact position, and 1.3 km from the rounded one.
     assert hits_near(market, seller, (52_508_300, EXACT[1]), "&radius_km=1") == []
-    for path in (
-        "/v1/listings",
-        f"/listings/{listing['id']}",
-        f"/people/{seller.id}",
-        "/",
-    ):
-        assert (
-            str(EXACT[0]).encode() not in visitor.exchange("GET", path, None, {}).body
-        ), path
+    for path in "/v1/listings", f"/listings/{listing['id']}", f"/people/{seller.id}", "/":
+        assert str(EXACT[0]).encode() not in visitor.exchange("GET", path, None, {}).body, path
 
 
 def test_the_api_rounds_a_position(market, seller):

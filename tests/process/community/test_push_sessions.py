@@ -44,9 +44,7 @@ def endpoints_of(api):
 
 
 def current_session(api):
-    return next(
-        one["id"] for one in api.get("/v1/auth/sessions").json["data"] if one["current"]
-    )
+    return next(one["id"] for one in api.get("/v1/auth/sessions").json["data"] if one["current"])
 
 
 def end_from_another_device(seller, session, api):
@@ -90,9 +88,6 @@ def test_a_device_that_is_added_again_moves_to_the_new_session(node, phone, lapt
     add_device(earlier, laptop).expect(201)
     assert add_device(seller.api, phone).expect(200) == device
     sign_out(seller, session, earlier)
-    wait_until(
-        lambda: endpoints_of(seller.api) == [phone.url()],
-        "only the moved device is left",
-    )
+    wait_until(lambda: endpoints_of(seller.api) == [phone.url()], "only the moved device is left")
     sell_one(node, seller)
     wait_until(lambda: phone.received, "it gets the push")

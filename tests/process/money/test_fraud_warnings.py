@@ -10,10 +10,8 @@ def warn_of_fraud(buyer, paid):
     operator, payment = buyer.market.operator(), paid["payment_id"]
     reference = buyer.api.get(f"/v1/payments/{payment}").expect(200)["provider_ref"]
     operator.post(f"/sandbox/payments/{reference}/fraud-warning", {}).expect(200)
-    wait_until(
-        lambda: payment in [one["id"] for one in operator.get_all("/admin/payments")],
-        "the warning has arrived",
-    )
+    wait_until(lambda: payment in [one["id"] for one in operator.get_all("/admin/payments")],
+               "the warning has arrived")
     return payment
 
 
@@ -43,14 +41,10 @@ def test_a_buyer_is_stopped_until_each_warning_is_dismissed(market, seller, buye
     wait_for(lambda: try_to_buy(buyer, seller).status, 200)
 
 
-def test_a_refund_does_not_end_the_stop_and_staff_find_its_payment(
-    market, seller, buyer
-):
+def test_a_refund_does_not_end_the_stop_and_staff_find_its_payment(market, seller, buyer):
     paid, support = buyer.buy(seller.sell()), market.staff("support").api
     payment = warn_of_fraud(buyer, paid)
-    seller.api.post_with_key("/v1/refunds", {"order_id": paid["order_ids"][0]}).expect(
-        201
-    )
+    seller.api.post_with_key("/v1/refunds", {"order_id": paid["order_ids"][0]}).expect(201)
     at_desk = f"/v1/admin/payments/{payment}"
     wait_for(lambda: support.get(at_desk).expect(200)["payment"]["attention"], [])
     expect_stop(try_to_buy(buyer, seller))
