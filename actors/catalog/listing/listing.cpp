@@ -253,6 +253,8 @@ decision_result handle(const state& s, const hold& c, const context& ctx) {
   if (c.buyer == s.seller) return problem{code::forbidden, "sellers cannot buy their own listings"};
   if (is_ad(s.details, ctx))
     return problem{code::invalid_transition, "this is a classified ad: contact its seller"};
+  if (is_reserved_former_ad(s, ctx))
+    return problem{code::invalid_transition, "the seller has reserved this listing for somebody"};
   if (s.phase == phase::sold_out) return not_enough_stock(0);
   if (auto to = table.next(s.phase, c, role::saga); !to)
     return problem{code::invalid_transition, "this listing is not for sale now"}.with(
@@ -514,12 +516,13 @@ result<reply_value> answer_query(const state& s, const moderation::read_reported
 }
 result<reply_value> answer_query(const state& s, const read_quote&, const context& ctx) {
   if (!may_see(s, {})) return entity_not_found();
+  const bool is_withheld = s.auction || is_reserved_former_ad(s, ctx);
   const quote q{.listing_id = s.id,
                 .seller_id = s.seller,
                 .title = s.details.title.value,
                 .unit_price = s.details.price.value,
                 .available = s.available() + quantity_reserved_by_buyer(s, ctx.caller),
-                .sale_status = s.auction ? sale_status::off_sale : sale_status_of(s.phase),
+                .sale_status = is_withheld ? sale_status::off_sale : sale_status_of(s.phase),
                 .version = s.version,
                 .shipping_options = shipping_options_of(s.details),
                 .allows_offers = s.details.allow_offers.value_or(true) && !is_ad(s.details, ctx),

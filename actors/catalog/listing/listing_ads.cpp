@@ -45,6 +45,10 @@ bool is_ad(const details& of, const context& ctx) {
          ctx.settings->way_to_sell_in(of.category.value) == market::way_to_sell::contact;
 }
 
+bool is_reserved_former_ad(const state& s, const context& ctx) {
+  return s.ad.mark == ad_mark::reserved && !s.auction && !is_ad(s.details, ctx);
+}
+
 std::vector<std::string> ad_actions(phase in) { return ad_table.allowed_actions(in, role::seller); }
 transition_descriptions ad_transitions() { return ad_table.describe(); }
 
@@ -72,7 +76,7 @@ result<decision<event>> handle(const state& s, const expire&, const context& ctx
   if (!s.ad.expires_at) return d;
   if (*s.ad.expires_at > ctx.now)  // the timer crossed a renewal
     d.effects.push_back(set_timer_at<command>(expiry_timer, *s.ad.expires_at, expire{}));
-  else if (!is_ad(s.details, ctx)) d.events.push_back(ad_ended{});
+  else if (!is_ad(s.details, ctx) && !is_reserved_former_ad(s, ctx)) d.events.push_back(ad_ended{});
   else if (s.phase == phase::published) d.events.push_back(ad_expired{ctx.now});
   return d;
 }

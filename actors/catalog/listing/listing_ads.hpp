@@ -9,6 +9,9 @@
 namespace resalehub::listing {
 
 bool is_ad(const details& of, const context& ctx);
+/// Returns true if the seller marked an ad as reserved, and its category has got a checkout since.
+/// The item is promised to somebody, so nobody can buy it until the seller edits or resumes it.
+bool is_reserved_former_ad(const state& s, const context& ctx);
 /// Returns the seller's actions that only an ad has.
 std::vector<std::string> ad_actions(phase in);
 transition_descriptions ad_transitions();

@@ -114,6 +114,17 @@ TEST_CASE("an ad whose category gets a checkout can be bought and does not expir
   CHECK(moved.then_a<edited, ad_ended>().effects<cancel_timer>().size() == 1);
 }
 
+TEST_CASE("a reserved ad whose category gets a checkout waits for its seller") {
+  auto former = flat();
+  former.after(seller, mark_as(ad_mark::reserved));
+  former.in_market(with_swapped_ways());
+  former.when(a_checkout, reservation).refused(code::invalid_transition);
+  const auto end = noon + period;
+  former.at(end).when(item, expire{}).then(ad_expired{end});
+  former.after(item, expire{}).after(seller, resume{});
+  former.when(a_checkout, reservation).then_a<stock_reserved>();
+}
+
 TEST_CASE("after any accepted sequence an ad on sale is not sold and has an end") {
   const std::vector<command> commands{pause{},
                                       resume{},

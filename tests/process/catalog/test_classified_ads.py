@@ -53,6 +53,19 @@ def test_a_reserved_checkout_is_paid_after_its_category_has_changed_to_ads(node,
     assert buyer.buy(listing)["order_ids"]
 
 
+def test_a_reserved_ad_is_not_sold_after_its_category_has_got_a_checkout(node, seller, buyer):
+    sell_bikes_by(node, "contact")
+    promised, free = seller.sell(), seller.sell()
+    mark(seller, promised, "reserved").expect(200)
+    sell_bikes_by(node, "buy")
+    assert buyer.buy(free)["order_ids"]
+    wanted = {"listing_id": promised["id"], "quantity": 1}
+    buyer.api.post_with_key("/v1/checkouts", wanted).expect_problem(404, "not_found")
+    seller.change_status(promised, "pause")
+    seller.change_status(promised, "resume")
+    assert buyer.buy(promised)["order_ids"]
+
+
 def test_an_ad_expires_after_a_restart_and_its_seller_is_told(start_node):
     with ShiftedClock() as clock:
         node = start_node({"cluster.partitions": 2}, environment=clock.environment)
