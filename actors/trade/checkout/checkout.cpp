@@ -263,9 +263,12 @@ decision_result handle(const state& s, const update& c, const context& ctx) {
   if (after == s.purchase) return decision<event>{};
   saga d{s, ctx};
   d.drop_payment();  // it was made for the old prices
-  d.add_event(updated{.address = after.address,
-                      .shipments = after.shipments,
-                      .total = price_of(after).totals.total});
+  updated change{.address = after.address,
+                 .shipments = after.shipments,
+                 .total = price_of(after).totals.total};
+  if (s.phase == phase::reserved && !s.reserved_total && has_format<10>(ctx.format))
+    change.reserved_total = s.purchase.total;
+  d.add_event(std::move(change));
   return std::move(d).take_decision();
 }
 
@@ -293,9 +296,24 @@ decision_result handle(const state& s, const reserve& c, const context& ctx) {
 /// Keeps a checkout from being used to try out stolen cards.
 constexpr std::int64_t payment_attempts_max = 10;
 
+/// Another tab of the buyer can change the total. A request that names neither a total nor a
+/// version is taken to mean the total of the reservation.
+std::optional<problem> check_total_was_seen(const state& s, const complete& c, const context& ctx) {
+  const auto& total = s.purchase.total;
+  if (c.expected_total && *c.expected_total != total)
+    return price_changed_problem(*c.expected_total, total);
+  if (c.expected_total || ctx.expected_version || s.reserved_total.value_or(total) == total)
+    return std::nullopt;
+  return problem{code::price_changed,
+                 "the total has changed since the reservation: send it as expected_total"}
+      .with("old", *s.reserved_total)
+      .with("new", total);
+}
+
 decision_result handle(const state& s, const complete& c, const context& ctx) {
   if (is_request_in_progress(s, ctx.request)) return decision<event>{.reply = reply_later};
   TRY_VOID(check_not_ended(s, ctx));
+  TRY_VOID(check_total_was_seen(s, c, ctx));
   if (c.needs_payment && s.purchase.total.amount == 0)
     return invalid_field("/checkout_id", code::validation_failed, "costs nothing; complete it");
   TRY_VOID(check_method(c.payment_method, s.purchase.total));
@@ -464,6 +482,7 @@ void apply_event(state& s, const updated& e) {
   s.purchase.address = e.address;
   s.purchase.shipments = e.shipments;
   s.purchase.total = e.total;
+  if (e.reserved_total) s.reserved_total = e.reserved_total;
 }
 void apply_event(state& s, const extended& e) {
   s.expires_at = e.expires_at;
@@ -476,6 +495,7 @@ void apply_event(state& s, const reserving_started& e) {
   s.reserving_since = e.at;
   s.expires_at = e.expires_at;
   s.taken_over.clear();
+  s.reserved_total.reset();
   if (s.lease) s.lease = lease_state{.number = s.lease->number};
   s.payment_method = e.payment_method;
   ++s.round;

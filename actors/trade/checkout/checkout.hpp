@@ -82,13 +82,16 @@ struct update_body {
 struct complete_body {
   //! The payment provider's id of the method. Required unless the total is 0.
   std::optional<payment_method_text> payment_method = {};
+  //! The total that the buyer has seen. Another total is refused with `price_changed`. Required if
+  //! the total has changed since the reservation, unless you send `If-Match`.
+  since_format<10, price> expected_total = {};
 };
 RESALEHUB_DESCRIBE(shipping_choice, seller_id, method, pickup_point)
 RESALEHUB_DESCRIBE(completion_body, payment_method, expected_total, check_parcels)
 RESALEHUB_DESCRIBE(start_body, cart_id, listing_id, quantity, offer_id, coupon_codes, buyer_price,
                    address, shipments, complete, seller_kind, other_offer_ids)
 RESALEHUB_DESCRIBE(update_body, address, shipments)
-RESALEHUB_DESCRIBE(complete_body, payment_method)
+RESALEHUB_DESCRIBE(complete_body, payment_method, expected_total)
 
 /// Returns a problem unless the body names exactly one of cart, listing and offer.
 std::optional<problem> check_field_combination(const start_body& body);
@@ -278,6 +281,8 @@ struct state {
   std::optional<payment_id> dropped_payment;
   bool is_imported = false;  ///< it has ended in an earlier market
   since_format<8, lease_state> lease = {};
+  /// The total at the latest reservation. Empty unless the checkout was updated since.
+  since_format<10, money> reserved_total = {};
   static constexpr std::string_view packed_only_if_set[] = {
       "email_key",    "cancelled_orders", "is_payment_clearing",
       "decline_code", "dropped_payment",  "is_imported"};
@@ -291,7 +296,7 @@ RESALEHUB_DESCRIBE(state, id, purchase, phase, release_target, held_lines, pendi
                    last_hold, holds, attempt, reserving_since, expires_at, taken_over,
                    payment_method, waiting, cancelling, refusal, charge, group, orders, captured_at,
                    version, cancelled_orders, is_payment_clearing, decline_code, dropped_payment,
-                   is_imported, lease)
+                   is_imported, lease, reserved_total)
 
 // -- commands of the buyer: the reply is the view -------------------------------------------------
 
@@ -347,6 +352,9 @@ struct complete {
   /// Refuse with `unchecked_parcels_problem` if a shipment will get a label. This spares the
   /// gateway a query for all other purchases.
   since_format<8, bool> lacks_parcel_check = {};
+  /// Another total is refused with price_changed. The default is `state::reserved_total`, unless
+  /// the request names a version.
+  since_format<10, money> expected_total = {};
 };
 struct cancel {};
 
@@ -410,7 +418,8 @@ RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms, email_key, deliver
 RESALEHUB_DESCRIBE(update, body, sells_labels)
 RESALEHUB_DESCRIBE(extend, reservation_ms)
 RESALEHUB_DESCRIBE(reserve, reservation_ms)
-RESALEHUB_DESCRIBE(complete, payment_method, reservation_ms, needs_payment, lacks_parcel_check)
+RESALEHUB_DESCRIBE(complete, payment_method, reservation_ms, needs_payment, lacks_parcel_check,
+                   expected_total)
 RESALEHUB_DESCRIBE(give_way, buyer, reserving_since, spares_payment)
 RESALEHUB_DESCRIBE(expire_reservation, round)
 RESALEHUB_DESCRIBE(retry_step, step)
@@ -425,6 +434,7 @@ struct updated {
   std::optional<user::address> address;
   std::vector<pricing::shipment> shipments;
   money total;
+  since_format<10, money> reserved_total = {};  ///< set by the first update of a reservation
 };
 struct extended {
   instant expires_at;
@@ -556,7 +566,7 @@ RESALEHUB_DESCRIBE(lease_refused, why)
 RESALEHUB_DESCRIBE(adopted, id, past, first_version)
 RESALEHUB_DESCRIBE(adopted_open, id, purchase, first_version)
 RESALEHUB_DESCRIBE(started, id, purchase)
-RESALEHUB_DESCRIBE(updated, address, shipments, total)
+RESALEHUB_DESCRIBE(updated, address, shipments, total, reserved_total)
 RESALEHUB_DESCRIBE(extended, expires_at)
 RESALEHUB_DESCRIBE(order_cancelled, order)
 RESALEHUB_DESCRIBE(reserving_started, waiting, at, expires_at, payment_method)

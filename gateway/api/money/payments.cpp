@@ -14,8 +14,11 @@ struct payment_body {
   id_text checkout_id;  //!< The checkout to pay.
   //! The provider's token of a card or another way to pay.
   text<1, 200, text_form::printable_ascii> payment_method;
+  //! The total that the buyer has seen. Another total is refused with `price_changed`. Required if
+  //! the total has changed since the reservation.
+  since_format<10, price> expected_total = {};
 };
-RESALEHUB_DESCRIBE(payment_body, checkout_id, payment_method)
+RESALEHUB_DESCRIBE(payment_body, checkout_id, payment_method, expected_total)
 
 /// Returns the payment that has completed the checkout, or that waits for a second step.
 result<payment_id> payment_of_completion(const result<replied<checkout::view>>& completion) {
@@ -34,6 +37,7 @@ handler_result create_payment(request_context& context, const payment_body& body
       .payment_method = body.payment_method.value,
       .reservation_ms = *context.services().options.set->checkout_reservation_ms,
       .needs_payment = true};
+  if (body.expected_total) complete.expected_total = body.expected_total->value;
   const auto completion = co_await complete_if_sendable(context, paid, complete);
   CO_TRY(id, payment_of_completion(completion));
   auto show = context.request_to(id, payment::show{});

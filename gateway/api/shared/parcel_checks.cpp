@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/entity/refusals.hpp"
 #include "actors/market/active_settings.hpp"
 #include "actors/trade/order/order_label_state.hpp"
 #include "gateway/api/shared/carrier_calls.hpp"
@@ -122,6 +123,14 @@ task<result<done>> check_buyer_parcels(const request_context& context,
 task<result<replied<checkout::view>>> complete_if_sendable(const request_context& context,
                                                            checkout_id id,
                                                            checkout::complete& command) {
+  if (command.expected_total &&
+      !has_format<10>(context.services().ports.entities.cluster_format())) {
+    // The command cannot carry the total while the gate is shut, so the gateway compares it.
+    CO_TRY(current, co_await context.call(id, checkout::read{}));
+    if (current.totals.total != *command.expected_total)
+      co_return price_changed_problem(*command.expected_total, current.totals.total);
+    command.expected_total.reset();
+  }
   command.lacks_parcel_check = true;
   auto response = co_await context.send(context.request_to(id, command));
   if (response || response.problem().meta != checkout::unchecked_parcels_problem().meta)

@@ -265,6 +265,7 @@ handler_result complete_checkout(request_context& context, const checkout::compl
     CO_TRY_VOID(co_await check_recent_declines(context));
     command.payment_method = body.payment_method->value;
   }
+  if (body.expected_total) command.expected_total = body.expected_total->value;
   CO_TRY(id, context.path_id<checkout_id>());
   auto response = co_await complete_if_sendable(context, id, command);
   if (response) response->version = response->reply.version;  // for the ETag
@@ -414,7 +415,10 @@ api_resource checkout_routes() {
            .summary = "Pays a checkout and places the orders.",
            .description =
                "Reserves the items first, if that has not been done. There is one order for "
-               "each seller. If the payment is declined, the reservation stays until it "
+               "each seller. Send the total that you have shown as `expected_total`: another one "
+               "is refused with `price_changed`. Without it or `If-Match`, so is a total that has "
+               "changed since the reservation. "
+               "If the payment is declined, the reservation stays until it "
                "expires, so you can send another payment method with a new key. A checkout with "
                "a total of 0 needs no `payment_method`. After `payment_action_required`, confirm "
                "the payment that `meta.payment_id` names. If `payment_pending` has "

@@ -2,6 +2,7 @@
 
 from harness.cluster import Cluster
 from harness.node import Node
+from harness.parcels import RECIPIENT
 from harness.safeguards import lift
 from harness.story import PASSWORD, Market, euros
 from harness.waiting import wait_until
@@ -235,6 +236,30 @@ def test_pending_payment_continues_after_a_reload(browse, market):
     button(page, "Cancel the purchase").click()
     expect(heading(page, "The purchase is cancelled")).to_be_visible()
     assert ada.orders() == []
+
+
+def test_a_total_that_another_tab_has_changed_is_shown_before_it_is_paid(browse, market):
+    sam, ada = market.seller(), market.person()
+    options = [{"method": "standard", "price": euros(490)}, {"method": "pickup", "price": euros(0)}]
+    checkout = ada.check_out(sam.sell(shipping_options=options))
+
+    def choose(method):
+        body = {"address": RECIPIENT, "shipments": [{"seller_id": sam.id, "method": method}]}
+        ada.api.patch(f"/v1/checkouts/{checkout['id']}", body).expect(200)
+
+    def change_before_the_payment(route):
+        choose("standard")
+        route.continue_()
+
+    choose("pickup")
+    page = browse(ada)
+    page.goto(f"/checkouts/{checkout['id']}")
+    page.route("**/complete", change_before_the_payment, times=1)
+    button(page, "Pay €45.00").click()
+    expect(page.get_by_text("The price has just changed")).to_be_visible()
+    assert ada.get_checkout(checkout)["payment_id"] is None
+    button(page, "Pay €49.90").click()
+    wait_until(lambda: ada.get_checkout(checkout)["status"] == "completed", "the checkout is paid")
 
 
 def test_sign_up_stores_no_password(browse):

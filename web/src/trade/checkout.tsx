@@ -37,6 +37,12 @@ import { PushSwitch } from '../ui/push';
 /** Instead of a method, for a purchase that costs nothing. */
 const noPayment = 'none';
 
+/** The buyer's choice, with the total that the button showed. Another tab can change the checkout's total. */
+interface Consent {
+  method: string;
+  total: Money;
+}
+
 /** States that end by themselves. */
 const passing = ['reserving', 'awaiting_payment', 'voiding', 'releasing', 'completing'];
 const isPassing = ({ status, payment_id }: Checkout) =>
@@ -97,8 +103,8 @@ function Steps({ checkout }: { checkout: Checkout }) {
     if (isOpen) startReserving();
   }, [isOpen, startReserving]);
 
-  const pay = usePaymentRequest(checkout.id, async (payment_method: string) => {
-    const body = payment_method === noPayment ? {} : { payment_method };
+  const pay = usePaymentRequest(checkout.id, async ({ method: payment_method, total: expected_total }: Consent) => {
+    const body = payment_method === noPayment ? { expected_total } : { payment_method, expected_total };
     setTimeout(reload, 1000); // shows that the payment has begun
     try {
       show(await bodyOf(api.POST('/v1/checkouts/{id}/complete', { params, body })));
@@ -260,7 +266,7 @@ interface PaymentProps {
   obstacle?: string;
   isPending: boolean;
   error: Error | null;
-  onPay: (method: string) => void;
+  onPay: (consent: Consent) => void;
 }
 
 function Payment({ checkout, obstacle, isPending: isPaying, error, onPay }: PaymentProps) {
@@ -273,11 +279,13 @@ function Payment({ checkout, obstacle, isPending: isPaying, error, onPay }: Paym
   const readForm = useAction((entered: PaymentEntry) => entered.createToken(checkout.address));
   const isPending = isPaying || readForm.isPending;
   const declined = checkout.decline_code;
-  const isLimited = error instanceof Problem && error.status === 429;
-  const refusal = declined && !isLimited ? declineText(t, declined) : error && refusalText(t, error);
+  // These refusals start no payment, so the checkout still has the decline of an earlier one.
+  const isUntried = error instanceof Problem && (error.status === 429 || error.code === 'price_changed');
+  const refusal = declined && !isUntried ? declineText(t, declined) : error && refusalText(t, error);
   function pay() {
-    if (entry) readForm.run(entry, { onSuccess: (id) => onPay(id) });
-    else onPay(isFree ? noPayment : method);
+    const { total } = checkout.totals;
+    if (entry) readForm.run(entry, { onSuccess: (id) => onPay({ method: id, total }) });
+    else onPay({ method: isFree ? noPayment : method, total });
   }
   return (
     <>
