@@ -49,7 +49,7 @@ document make_document(const listing::view& from) {
 
 void show_by_settings(hit_view& hit, const market::active_settings& settings) {
   hit.buyer_price = market::buyer_price(settings, hit.card.category, hit.card.price);
-  // An auction keeps the fees of its first bid.
+  // An auction keeps the fees of its start.
   if (hit.card.auction) hit.buyer_price = hit.card.auction->buyer_price.value_or(hit.buyer_price);
   hit.way_to_sell = settings.way_to_sell_in(hit.card.category);
   // The listing keeps its mark when the owner gives its category a checkout.

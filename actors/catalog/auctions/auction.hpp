@@ -83,8 +83,8 @@ struct summary {
   std::optional<std::int64_t> leader = {};
   //! The lowest `maximum` that a new bidder can send. Null unless `running`.
   std::optional<money> minimum_bid = {};
-  //! The price with the buyer's fee that the first bid has fixed. Null unless the auction is `won`,
-  //! or `running` with bids.
+  //! The price with the buyer's fee that the auction has fixed at its start. Null unless the
+  //! auction is `running` or `won`.
   std::optional<money> buyer_price = {};
 };
 RESALEHUB_DESCRIBE(summary, status, ends_at, bids, reserve_status, leader, minimum_bid, buyer_price)
@@ -126,7 +126,7 @@ struct state {
   instant ends_at = {};
   instant outages_until = {};  ///< `ends_at` includes the outages before this time
   bool is_reminded = false;
-  std::optional<market::listing_fees> fees = {};  ///< fixed by the first bid
+  std::optional<market::listing_fees> fees = {};  ///< fixed at the start, or else by a bid
   std::int64_t price = 0;
   std::vector<standing_bid> bids = {};  ///< highest first; of equal ones, the earlier first
   std::vector<past_bid> history = {};   ///< the latest bids, oldest first
@@ -232,6 +232,8 @@ struct auction_started {  ///< It also follows an edit before the first bid.
   instant at;
   instant ends_at;
   std::uint64_t terms_version;
+  /// Fixed here, so that the `listing_version` of a bid also stands for the fee.
+  since_format<10, market::listing_fees> fees = {};
 };
 struct bid_placed {
   user_id bidder;
@@ -280,7 +282,7 @@ struct auction_shown {
   instant at;
 };
 RESALEHUB_DESCRIBE(auction_planned, terms)
-RESALEHUB_DESCRIBE(auction_started, starting_price, rules, at, ends_at, terms_version)
+RESALEHUB_DESCRIBE(auction_started, starting_price, rules, at, ends_at, terms_version, fees)
 RESALEHUB_DESCRIBE(bid_placed, bidder, maximum, price, at, ends_at, outbid, fees)
 RESALEHUB_DESCRIBE(bids_removed, bidder, price, changes_leader, is_announced)
 RESALEHUB_DESCRIBE(maximum_lowered, maximum)
@@ -312,7 +314,7 @@ struct view {
   money starting_price;  //!< The lowest possible first bid.
   money price;           //!< The current or winning price, without the buyer's fee.
   money buyer_price;     //!< `price` with the buyer's fee, without delivery.
-  //! The formula of the buyer's fee, which the first bid fixes. Null if there is no such fee.
+  //! The formula of the buyer's fee, which is fixed at the start. Null if there is no such fee.
   std::optional<market::fee_formula> buyer_fee;
   //! The lowest `maximum` that you can bid; for the leader, just above their own. Null unless
   //! `running`.

@@ -65,11 +65,15 @@ bool auction_draft::has_next_bidder() const {
 
 void auction_draft::start(const money& starting_price, const market::auction_settings& rules,
                           instant ends_at) {
-  add(auction_started{.starting_price = starting_price,
-                      .rules = rules,
-                      .at = ctx.now,
-                      .ends_at = ends_at,
-                      .terms_version = item.version + made.events.size() + 1});
+  auction_started started{.starting_price = starting_price,
+                          .rules = rules,
+                          .at = ctx.now,
+                          .ends_at = ends_at,
+                          .terms_version = item.version + made.events.size() + 1};
+  if (ctx.settings && has_format<10>(ctx.format))
+    started.fees =
+        market::fees_for(*ctx.settings, item.details.category.value, starting_price.currency);
+  add(started);
   set_deadline_timer();
 }
 

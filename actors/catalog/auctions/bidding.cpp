@@ -82,7 +82,8 @@ summary summary_of(const state& a) {
   if (a.status != stage::planned) out.ends_at = a.ends_at;
   if (a.status == stage::running) out.minimum_bid = as_money(a, minimum_bid(a, {}));
   if (!a.bids.empty()) out.leader = a.bids.front().alias;
-  if (a.fees && is_binding(a)) out.buyer_price = with_buyer_fee(as_money(a, a.price), *a.fees);
+  if (a.fees && (a.status == stage::running || a.status == stage::won))
+    out.buyer_price = with_buyer_fee(as_money(a, a.price), *a.fees);
   return out;
 }
 
@@ -103,6 +104,7 @@ void change(state& a, const auction_started& e) {
        .terms_version = e.terms_version,
        .ends_at = e.ends_at,
        .outages_until = e.at,
+       .fees = e.fees ? std::optional{*e.fees} : std::nullopt,
        .price = e.starting_price.amount};
 }
 void change(state& a, const bid_placed& e) {

@@ -132,7 +132,7 @@ TEST_CASE("an outage extends an auction once", "[auctions]") {
   CHECK(seen_by(bob, one.at(closing + 2h).after(item, advance_auction{})).status == stage::won);
 }
 
-TEST_CASE("the first bid freezes the listing and its fees", "[auctions]") {
+TEST_CASE("the start freezes the fees, and the first bid the listing", "[auctions]") {
   const auto rename = edit_of(R"({"title":"Only the box"})");
   auto one = running();
   auto stale = bid_of(10'000);

@@ -12,6 +12,7 @@ from harness.auctions import (
 )
 from harness.client import fresh_key
 from harness.market import change_market
+from harness.parcels import RECIPIENT
 from harness.shims import ShiftedClock
 from harness.story import CARD, euros
 from harness.waiting import wait_until
@@ -51,6 +52,68 @@ def test_a_purchase_in_one_request_names_its_total(seller, buyer, source):
     buy(expected_total=euros(1000)).expect_problem(409, "price_changed")
     assert buyer.api.get_all("/v1/checkouts") == []
     assert buy(expected_total=euros(90_000)).expect(201)["status"] == "completed"
+
+
+def reserve_for_pickup(seller, buyer):
+    """Returns a reserved checkout of 45.00, and a function that chooses its delivery."""
+    options = [{"method": "standard", "price": euros(490)}, {"method": "pickup", "price": euros(0)}]
+    checkout = buyer.check_out(seller.sell(shipping_options=options))
+
+    def choose(method):
+        body = {"address": RECIPIENT, "shipments": [{"seller_id": seller.id, "method": method}]}
+        buyer.api.patch(f"/v1/checkouts/{checkout['id']}", body).expect(200)
+
+    choose("pickup")
+    assert buyer.reserve(checkout)["totals"]["total"] == euros(4500)
+    return checkout, choose
+
+
+@pytest.mark.parametrize("route", ["complete", "payments"])
+def test_a_total_that_another_tab_has_changed_is_not_paid(seller, buyer, route):
+    checkout, choose = reserve_for_pickup(seller, buyer)
+
+    def pay(**seen):
+        body = {"payment_method": CARD} | seen
+        if route == "payments":
+            return buyer.api.post_with_key("/v1/payments", body | {"checkout_id": checkout["id"]})
+        return buyer.api.post_with_key(f"/v1/checkouts/{checkout['id']}/complete", body)
+
+    choose("standard")
+    assert "expected_total" in pay().expect_problem(409, "price_changed")["detail"]
+    meta = pay(expected_total=euros(4500)).expect_problem(409, "price_changed")["meta"]
+    assert (meta["old"], meta["new"]) == (euros(4500), euros(4990))
+    assert buyer.get_checkout(checkout)["payment_id"] is None
+    pay(expected_total=euros(4990)).expect(201 if route == "payments" else 200)
+    assert buyer.get_checkout(checkout)["status"] == "completed"
+
+
+def test_the_total_of_the_reservation_need_not_be_named(seller, buyer):
+    checkout, choose = reserve_for_pickup(seller, buyer)
+    choose("standard")
+    choose("pickup")
+    assert buyer.pay(checkout)["totals"]["total"] == euros(4500)
+
+
+def test_a_version_stands_for_the_total(seller, buyer):
+    checkout, choose = reserve_for_pickup(seller, buyer)
+    choose("standard")
+    path = f"/v1/checkouts/{checkout['id']}"
+    paid = buyer.api.post(f"{path}/complete", {"payment_method": CARD}, key=fresh_key(),
+                          if_match=buyer.api.get(path).etag)
+    assert paid.expect(200)["totals"]["total"] == euros(4990)
+
+
+def test_the_first_bid_has_the_fee_that_its_bidder_has_seen(node, seller, buyer):
+    change_market(node, fees=[{"payer": "buyer", "percent_bp": 500}])
+    item, edited = start_auction(seller, 10_000), start_auction(seller, 10_000)
+    change_market(node, fees=[{"payer": "buyer", "percent_bp": 2000}])
+    assert buyer.get_listing(item)["buyer_price"] == euros(10_500)
+    placed = try_to_bid(buyer, item, 10_000, listing_version=item["version"]).expect(200)
+    assert placed["buyer_price"] == euros(10_500)
+
+    seller.edit(edited, title="City bicycle with a bell")
+    try_to_bid(buyer, edited, 10_000, listing_version=edited["version"]).expect(412)
+    assert bid(buyer, edited, 10_000)["buyer_price"] == euros(12_000)
 
 
 def test_a_bid_names_a_version_that_its_bidder_can_have_seen(seller, buyer):
@@ -114,7 +177,7 @@ def test_a_withdrawn_edit_lets_bids_in_again(seller, buyer):
     assert bid(buyer, item, 2000)["bids"] == 1
 
 
-def test_a_search_hit_has_the_fee_of_the_first_bid(node, seller, buyer):
+def test_a_search_hit_has_the_fee_of_its_auction(node, seller, buyer):
     def prices():
         hits = buyer.api.get(f"/v1/search?seller_id={seller.id}").expect(200)["hits"]
         return {one["id"]: one["buyer_price"] for one in hits
