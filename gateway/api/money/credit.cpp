@@ -10,13 +10,17 @@ namespace {
 
 //! How much the market advances to a person, and their limits as a payer.
 struct credit_view {
-  //! The most that the market advances, in minor units of its main currency. Null if the
-  //! limit is lifted.
+  //! The most that the market advances, in minor units. Null if the limit is lifted.
   std::optional<std::int64_t> limit;
   balance::used_credit used;
   quota::payment_limits payments;
+  //! The market's main currency, which `limit`, `advances` and `costs` have. Amounts in other
+  //! currencies count with their rough worth in it.
+  resalehub::currency currency;
+  //! The currency of `debits`, which is always the euro.
+  resalehub::currency debit_currency = resalehub::currency::euro();
 };
-RESALEHUB_DESCRIBE(credit_view, limit, used, payments)
+RESALEHUB_DESCRIBE(credit_view, limit, used, payments, currency, debit_currency)
 
 handler_result respond_with_credit(request_context& context, result<user_id> person) {
   if (!person) co_return person.problem();
@@ -27,7 +31,10 @@ handler_result respond_with_credit(request_context& context, result<user_id> per
   CO_TRY(payments, std::move(both.second));
   if (!context.row.is_for_staff()) payments.warned_payment_ids.reset();
   const auto guards = context.services().settings()->safeguards();
-  credit_view shown{.limit = {}, .used = std::move(used), .payments = std::move(payments)};
+  credit_view shown{.limit = {},
+                    .used = std::move(used),
+                    .payments = std::move(payments),
+                    .currency = guards.currency.value()};
   if (guards.credit.value < money_amount_max) shown.limit = guards.credit.value;
   co_return json_response(200, std::move(shown));
 }
@@ -50,6 +57,7 @@ api_resource credit_routes() {
           .example_values = R"({
         "limit": 5000, "advances": 490, "costs": 325, "amount": 325, "purpose": "cancellation",
         "source_id": "ord_VF413HFM8DKN4HV8VW6KXXS31Z5N3", "debits": [],
+        "currency": "EUR", "debit_currency": "EUR",
         "no_debit_until": null, "no_purchase_until": null, "warned_payment_ids": null
       })",
           .open_to = circle::everybody,

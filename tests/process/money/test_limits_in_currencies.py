@@ -46,6 +46,12 @@ def test_defaults_follow_the_currency_and_chosen_amounts_keep_theirs(start_node)
     assert amounts_in_force(node)[0] == 10_000
 
 
+def test_the_credit_names_its_currencies(start_node):
+    node = start_node(SMALL | {"catalog.currency": "JPY"})
+    shown = Market(node.http, node.admin).person().api.get("/v1/me/credit").expect(200)
+    assert (shown["limit"], shown["currency"], shown["debit_currency"]) == (9000, "JPY", "EUR")
+
+
 def test_a_cost_in_forints_uses_its_worth_of_a_credit_in_euros(start_node):
     node = start_node(SMALL)
     market = Market(node.http, node.admin)

@@ -4,7 +4,6 @@ import { Link } from 'react-router';
 
 import { api, bodyOf } from '../api/client';
 import { reload } from '../api/queries';
-import { useStorefront } from '../market/storefront';
 import { formatDate, formatMoney } from '../texts/format';
 import { textOf, useTexts } from '../texts/language';
 import { ActionButton } from '../ui/action_button';
@@ -14,7 +13,6 @@ const day = (time: string) => formatDate(time, { dateStyle: 'medium' });
 /** With `personId`, it is the view of support. */
 export function Credit({ personId: id }: { personId?: string }) {
   const t = useTexts().credit;
-  const { currency } = useStorefront();
   const { data } = useQuery({
     queryKey: ['credit', id],
     queryFn: () =>
@@ -29,15 +27,16 @@ export function Credit({ personId: id }: { personId?: string }) {
     </p>
   ));
   if (!data || data.limit === null || data.advances + data.costs + data.debits.length === 0) return warnings;
-  const money = (amount: number) => formatMoney({ amount, currency });
+  const money = (amount: number, currency = data.currency) => formatMoney({ amount, currency });
   const limit = money(data.limit ?? 0);
-  const rowsOf = (uses: { purpose: string; amount: number; counts_until: string }[]) =>
+  const debits = data.debits.map((one) => ({ ...one, purpose: 'debit' }));
+  const rowsOf = (uses: { purpose: string; amount: number; counts_until: string }[], currency: string) =>
     uses.length > 0 && (
       <dl className="totals">
         {uses.map(({ purpose, amount, counts_until }, index) => (
           <div key={index}>
             <dt>{t.until({ name: textOf(t.purposes, purpose) ?? purpose, date: day(counts_until) })}</dt>
-            <dd>{money(amount)}</dd>
+            <dd>{money(amount, currency)}</dd>
           </div>
         ))}
       </dl>
@@ -51,9 +50,9 @@ export function Credit({ personId: id }: { personId?: string }) {
       <h2>{t.title}</h2>
       <p>{t.advances({ used: money(data.advances), limit })}</p>
       <p>{t.costs({ used: money(data.costs), limit })}</p>
-      {rowsOf(data.counted_costs)}
+      {rowsOf(data.counted_costs, data.currency)}
       {data.debits.length > 0 && <p>{t.debits}</p>}
-      {rowsOf(data.debits.map((one) => ({ ...one, purpose: 'debit' })))}
+      {rowsOf(debits, data.debit_currency)}
       {warnings}
       {data.no_debit_until && <p>{t.noDebit({ date: day(data.no_debit_until) })}</p>}
       {data.no_purchase_until && <p>{t.noPurchase({ date: day(data.no_purchase_until) })}</p>}
