@@ -83,8 +83,7 @@ problem blocked_room_problem() { return {code::user_blocked, "one of you has blo
 
 since_format<8, user_id> hidden_sender_for(const state& s, const entity_id& reader) {
   const auto& partner = partner_of(s, user_id{reader});
-  const auto& fraud = reading_position_of(s, partner).standing.fraud;
-  if (!fraud || *fraud != fraud_measure::hide) return {};
+  if (!reading_position_of(s, partner).is_hidden_for_fraud()) return {};
   return partner;
 }
 
@@ -208,17 +207,34 @@ void store_and_push(const state& s, const message& one, std::vector<effect>& eff
 
 /// Takes the picture of a message off its public address, or puts it back. A listing or another
 /// message that shows the same picture keeps it public.
-void set_picture_hidden(const state& s, std::uint64_t seq, const std::optional<picture_id>& image,
+void count_hidden_picture(const picture_id& image, bool is_hidden, std::vector<effect>& effects) {
+  const picture::id_list one{image};
+  if (is_hidden) picture::report_uses<picture::count_hidden_use>({}, one, effects);
+  else picture::report_uses<picture::count_hidden_use>(one, {}, effects);
+}
+
+/// Records whether a case hides the picture of a new or judged message. A use counts as hidden
+/// once, even if both a case and its sender's fraud hide it.
+void set_picture_hidden(const state& s, const message& of, const std::optional<picture_id>& image,
                         bool is_hidden, const context& ctx, decision<event>& d) {
   if (!image || !has_format<10>(ctx.format)) return;
+  const auto seq = of.seq;
   std::optional<unshown_use> before;
   if (s.unshown_pictures && s.unshown_pictures->contains(seq)) before = s.unshown_pictures->at(seq);
   const auto after = is_hidden ? std::optional{unshown_use::hidden} : std::nullopt;
-  if (before == after || before == unshown_use::withdrawn) return;
-  d.events.emplace_back(picture_use_changed{.seq = seq, .use = after});
-  const picture::id_list one{*image};
-  if (is_hidden) picture::report_uses<picture::count_hidden_use>({}, one, d.effects);
-  else picture::report_uses<picture::count_hidden_use>(one, {}, d.effects);
+  const bool is_new = seq > s.last_seq;
+  if ((before == after && !is_new) || before == unshown_use::withdrawn) return;
+  picture_use_changed e{.seq = seq, .use = after};
+  if (!is_hidden) {
+    e.sender = of.sender_id;
+    e.image = *image;
+  }
+  d.events.emplace_back(std::move(e));
+  const auto& sender = reading_position_of(s, of.sender_id);
+  const bool is_listed = sender.sent_pictures && sender.sent_pictures->contains(seq);
+  const bool counted_before = before.has_value() || (is_listed && sender.is_hidden_for_fraud());
+  const bool counts_now = is_hidden || sender.is_hidden_for_fraud();
+  if (counted_before != counts_now) count_hidden_picture(*image, counts_now, d.effects);
 }
 
 decision_result handle(const state& s, const post& c, const context& ctx) {
@@ -255,7 +271,7 @@ decision_result handle(const state& s, const post& c, const context& ctx) {
                      .warnings = made.warnings}};
   store_and_push(s, made, d.effects);
   picture::report_uses({}, picture::as_list(c.image), d.effects);
-  set_picture_hidden(s, made.seq, c.image, screened.hides(), ctx, d);
+  set_picture_hidden(s, made, c.image, screened.hides(), ctx, d);
   return with_member_notifications(s, std::move(d), members_of(s), ctx.now);
 }
 
@@ -315,7 +331,7 @@ decision_result handle(const state& s, const moderation::verdict& c, const conte
   const auto image = changed.image;
   if (!c.standing.is_public()) hide_content(changed);
   decision<event> d{.events = {message_moderated{changed}}};
-  set_picture_hidden(s, changed.seq, image, !c.standing.is_public(), ctx, d);
+  set_picture_hidden(s, changed, image, !c.standing.is_public(), ctx, d);
   store_and_push(s, changed, d.effects);
   return d;
 }
@@ -368,6 +384,10 @@ decision_result handle(const state& s, const standing_notice& c, const context&)
   d.events.push_back(c);
   if (c.announces_fraud && !reading_position_of(s, c.user).standing.fraud)
     d.events.emplace_back(fraud_announced{c.user});
+  if (const auto& sender = reading_position_of(s, c.user);
+      sender.sent_pictures && hides_messages(c) != sender.is_hidden_for_fraud())
+    for (const auto& [seq, image] : *sender.sent_pictures)
+      count_hidden_picture(image, hides_messages(c), d.effects);
   push_change_notice({partner_of(s, c.user)}, {.room_id = s.id, .last_seq = s.last_seq}, d.effects);
   return d;
 }

@@ -139,6 +139,14 @@ RESALEHUB_DESCRIBE(unread_run, last, count)
 /// Only a member's first message after such a pause causes a notification.
 inline constexpr milliseconds notification_pause{600'000};
 
+inline bool hides_messages(const standing_notice& of_sender) {
+  return of_sender.fraud && *of_sender.fraud == fraud_measure::hide;
+}
+
+/// Beyond this number of one member's pictures, the room forgets the oldest. A forgotten picture
+/// keeps its address when its message is hidden for fraud.
+inline constexpr std::size_t sent_pictures_max = 200;
+
 /// A member's read position. One's own messages are never unread.
 struct reading_position {
   std::uint64_t read_seq = 0;
@@ -150,11 +158,15 @@ struct reading_position {
   standing_notice standing = {};
   bool blocks = false;              ///< this member has blocked the other one
   std::uint64_t block_version = 0;  ///< see `set_block`
+  /// The pictures of this member's messages that are neither deleted nor hidden by a case, by
+  /// `seq`. Each counts as a hidden use while `is_hidden_for_fraud`.
+  since_format<10, std::map<std::uint64_t, picture_id>> sent_pictures = {};
 
   std::uint64_t count_unread() const;
+  bool is_hidden_for_fraud() const { return hides_messages(standing); }
 };
 RESALEHUB_DESCRIBE(reading_position, read_seq, unread, received_at, follows_pause, muted, archived,
-                   blocks, block_version, standing)
+                   blocks, block_version, standing, sent_pictures)
 
 struct linked_deals {
   std::vector<offer_id> offers = {};  ///< in the order of their arrival, like `orders`
@@ -323,7 +335,9 @@ struct message_moderated {
 };
 struct picture_use_changed {
   std::uint64_t seq;
-  std::optional<unshown_use> use;  ///< empty: the message shows its picture again
+  std::optional<unshown_use> use;           ///< empty: the message shows its picture
+  since_format<10, user_id> sender = {};    ///< set if `use` is empty
+  since_format<10, picture_id> image = {};  ///< set if `use` is empty
 };
 struct block_set {
   user_id member;
@@ -360,7 +374,7 @@ using event = std::variant<opened, posted, read_marked, reported, report_schedul
                            preferences_set, message_moderated, block_set, standing_notice, closed,
                            offer_linked, order_linked, awaits_open_set, adopted, message_adopted,
                            fraud_announced, picture_use_changed>;
-RESALEHUB_DESCRIBE(picture_use_changed, seq, use)
+RESALEHUB_DESCRIBE(picture_use_changed, seq, use, sender, image)
 RESALEHUB_DESCRIBE(fraud_announced, sender_id)
 RESALEHUB_DESCRIBE(adopted, id, subject, at, is_closed, history, first_version)
 RESALEHUB_DESCRIBE(message_adopted, message)

@@ -155,7 +155,18 @@ void apply_event(state& s, const message_moderated& e) {
   std::erase_if(s.changeable, [&](const message& one) { return one.id == e.message.id; });
   apply_event(s, message_changed{e.message});
 }
+void update_sent_pictures(state& s, const picture_use_changed& e) {
+  for (auto* member : {&s.buyer_position, &s.seller_position})
+    if (member->sent_pictures) member->sent_pictures->erase(e.seq);
+  if (!e.sender || !e.image) return;
+  auto& sender = position_to_change(s, *e.sender);
+  auto& sent = sender.sent_pictures ? *sender.sent_pictures : sender.sent_pictures.emplace();
+  sent.emplace(e.seq, *e.image);
+  // A picture that is forgotten while it counts as hidden would never get its address back.
+  while (sent.size() > sent_pictures_max && !sender.is_hidden_for_fraud()) sent.erase(sent.begin());
+}
 void apply_event(state& s, const picture_use_changed& e) {
+  update_sent_pictures(s, e);
   auto& unshown = s.unshown_pictures ? *s.unshown_pictures : s.unshown_pictures.emplace();
   unshown.erase(e.seq);
   if (e.use && unshown.size() >= unshown_pictures_max) unshown.erase(unshown.begin());

@@ -99,3 +99,41 @@ def test_a_listing_keeps_the_picture_of_a_removed_message(market, seller, modera
     message.wait_until_hidden()
     message.wait_for_counts(*((1, 0) if is_deleted else (2, 1)))
     message.wait_for_picture(200)
+
+
+def suspend(moderator, person, reason="fraud"):
+    path = f"/v1/admin/users/{person.id}/suspend"
+    moderator.api.post_with_key(path, {"reason": reason}).expect(200)
+
+
+def reinstate(moderator, person):
+    moderator.api.post(f"/v1/admin/users/{person.id}/reinstate").expect(200)
+
+
+def test_fraud_takes_the_picture_until_its_sender_is_reinstated(seller, buyer, moderator):
+    message = Message(seller, buyer)
+    message.wait_for_picture(200)
+    suspend(moderator, buyer)
+    message.wait_for_picture(404)
+    assert moderator.api.get(message.picture["url"] + "/review").status == 200
+    reinstate(moderator, buyer)
+    message.wait_for_picture(200)
+    message.wait_for_counts(1, 0)
+
+
+def test_a_picture_removed_during_a_suspension_outlasts_it(market, seller, buyer, moderator):
+    removed, kept = Message(seller, buyer), Message(seller, buyer)
+    case = removed.open_case(moderator)
+    suspend(moderator, buyer)
+    for message in (removed, kept):
+        message.wait_for_picture(404)
+    decide(moderator, case, "remove")
+    wait_for(lambda: seller.messages(removed.room)[0]["version"] > removed.sent["version"], True)
+    reinstate(moderator, buyer)
+    wait_for(lambda: seller.get_room(removed.room)["partner_is_fraud"], False)
+    kept.wait_for_picture(200)
+    removed.wait_for_counts(1, 1)
+    buyer.api.post_with_key(f"/v1/cases/{case}/appeal", {"text": "It is my own."}).expect(200)
+    decide(market.staff("moderator"), case, "approve")
+    removed.wait_for_picture(200)
+    removed.wait_for_counts(1, 0)
