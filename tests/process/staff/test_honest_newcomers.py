@@ -123,7 +123,19 @@ def test_a_released_listing_is_mailed_with_the_result(market, seller):
     staff = market.staff("moderator").api
     wait_for(lambda: staff.post(f"{case}/claim").status, 200)
     staff.post_with_key(f"{case}/decide", {"decision": "approve"}).expect(200)
-    assert "Your content is visible" in str(wait_for_mail(seller, "case.decided"))
+    assert "Your content is approved" in str(wait_for_mail(seller, "case.decided"))
+
+
+def test_the_approval_of_a_withdrawn_edit_is_not_mailed_as_visible(market, seller):
+    listing = seller.sell(description="Hardly used")
+    held = seller.edit(listing, description=LINK)
+    assert seller.edit(held, description="Hardly used")["case_id"] is None
+    case, staff = f"/v1/admin/cases/{held['case_id']}", market.staff("moderator").api
+    wait_for(lambda: staff.post(f"{case}/claim").status, 200)
+    staff.post_with_key(f"{case}/decide", {"decision": "approve"}).expect(200)
+    [mail] = [one for one in wait_for_mail(seller, "case.decided") if one["type"] == "case.decided"]
+    assert "is visible" not in mail["subject"]
+    assert "unless it has been withdrawn" in " ".join(mail["text"].split())
 
 
 def test_an_approved_member_may_link(node, market, seller):
