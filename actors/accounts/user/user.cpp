@@ -568,11 +568,20 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 std::vector<user_id> data_owners(const state&) { return {}; }
 
+/// A refused sign-up leaves a name and an address in the history of an entity that is no account,
+/// so no erasure reaches them.
+static std::optional<disposable_entity> as_disposable_sign_up(std::string_view bytes, instant) {
+  const auto s = unpack_trusted<state>(bytes);
+  if (s.phase != phase::absent || s.merged_into) return std::nullopt;
+  return disposable_entity{};
+}
+
 static const retention_rule retention{
     .time = &retention_times::sign_ins,
     .events = event_names<session_opened, session_refreshed, session_ended, session_revoked,
                           identity_proved, passkey_used, key_used, cart_opened, alerted,
-                          app_code_used, app_code_refused, factor_proved>()};
+                          app_code_used, app_code_refused, factor_proved>(),
+    .as_disposable = as_disposable_sign_up};
 /// Defined in user_queries.cpp.
 result<reply_value> ask(const state& s, const query& q, const context& ctx);
 

@@ -287,6 +287,26 @@ TEST_CASE_METHOD(retention_fixture, "old sign-ins leave the history of an accoun
   CHECK(violations() == "[]");
 }
 
+TEST_CASE_METHOD(retention_fixture, "a sign-up that loses its address to another one expires",
+                 "[retention]") {
+  const auto winner = sign_up("carol");
+  const auto loser = user::id_for_signup("another key", "carol@example.org");
+  const auto outcome = send<user::command>(
+      loser, gateway_caller,
+      user::sign_up{.profile = {.email = "carol@example.org", .display_name = "Carol Latecomer"},
+                    .password_hash = "hash"},
+      "late sign-up");
+  REQUIRE(outcome);
+  REQUIRE_FALSE(outcome->ok());
+  CHECK(outcome->problem().code == code::already_exists);
+  skip_days(59);
+  REQUIRE(count_rows_with(node.state(), "Carol Latecomer") > 0);
+  skip_days(2);
+  CHECK(count_rows_with(node.state(), "Carol Latecomer") == 0);
+  CHECK(exists(winner));
+  CHECK(violations() == "[]");
+}
+
 TEST_CASE_METHOD(retention_fixture, "export and erasure cover the base of a shortened history",
                  "[retention]") {
   const std::uint64_t device = 0x4445'5649'4345'2121;  // "DEVICE!!"
