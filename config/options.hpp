@@ -429,9 +429,9 @@ struct options {
       {1, no_limit},
       "Searches for pick-up points, checks of parcels and downloads of labels of one person in a "
       "minute."};
-  option<std::int64_t> limits_rooms_per_h{
+  option<std::int64_t> limits_tickets_per_h{
       all,
-      "limits.rooms_per_h",
+      "limits.tickets_per_h",
       5,
       {1, no_limit},
       "Support tickets that one user may open in an hour. Further ones are refused with 429."};

@@ -19,7 +19,7 @@ from demo.stock import UPLOADS, fill, stock
 
 # Options of the demo's own node: all its people come from one address.
 OPTIONS = {"log.requests": "false", "limits.signup_per_min": 1000, "limits.login_per_min": 1000,
-           "limits.rooms_per_h": 1000, "limits.messages_per_min": 1000,
+           "limits.tickets_per_h": 1000, "limits.messages_per_min": 1000,
            "limits.requests_per_s": 10_000, "pictures.threads": UPLOADS}
 # Deadlines that move money follow each jump of the clock at once. Sessions outlast the history,
 # and so do the pictures, which are uploaded on its first day.

@@ -25,7 +25,7 @@ rate_rules rate_rules_from_options(const options& set) {
   put(rate_class::login, *set.limits_login_per_min, 60);
   put(rate_class::chat, *set.limits_messages_per_min, 60);
   put(rate_class::listing_import, *set.limits_imports_per_h, 3600);
-  put(rate_class::room_opening, *set.limits_rooms_per_h, 3600);
+  put(rate_class::ticket_opening, *set.limits_tickets_per_h, 3600);
   put(rate_class::upload, *set.limits_uploads_per_h, 3600);
   put(rate_class::live, *set.limits_websocket_messages_per_min, 60);
   return rates;

@@ -37,7 +37,7 @@ std::string_view name_of(rate_class which) {
     case rate_class::login: return "login";
     case rate_class::chat: return "chat";
     case rate_class::listing_import: return "listing_import";
-    case rate_class::room_opening: return "room_opening";
+    case rate_class::ticket_opening: return "ticket_opening";
     case rate_class::upload: return "upload";
     case rate_class::live: return "live";
   }

@@ -21,7 +21,7 @@ enum class rate_class : std::uint8_t {
   login,
   chat,
   listing_import,
-  room_opening,
+  ticket_opening,
   upload,
   live,  ///< limits the messages of one WebSocket connection
 };

@@ -84,7 +84,7 @@ api_resource support_ticket_routes() {
           {.at = {post, "/v1/support-tickets"},
            .summary = "Contacts support.",
            .key = idempotency_key_rule::required,
-           .rate = rate_class::room_opening,
+           .rate = rate_class::ticket_opening,
            .handler = with_body<open_support_ticket>,
            .responses = {json_response_spec<view>(201)},
            .allows_suspended = true},

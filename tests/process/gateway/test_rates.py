@@ -14,7 +14,7 @@ from harness.waiting import wait_until
 
 IS_FULL_SIZE = bool(os.environ.get("RESALEHUB_FULL_SIZE"))
 OPTIONS = {"limits.signup_per_min": 30, "limits.login_per_min": 5, "limits.messages_per_min": 6,
-           "limits.rooms_per_h": 3}
+           "limits.tickets_per_h": 3}
 
 
 def refused_at(call, most):

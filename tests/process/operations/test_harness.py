@@ -12,7 +12,7 @@ from harness.cluster import NODES_MAX, Cluster, reserve_ports
 from harness.node import CLUSTER_PORTS, ROOT, SINGLE_PORTS, free_port, run_program
 
 RATE_LIMITS = {"limits.signup_per_min", "limits.login_per_min", "otp.client_per_h",
-               "limits.messages_per_min", "limits.imports_per_h", "limits.rooms_per_h",
+               "limits.messages_per_min", "limits.imports_per_h", "limits.tickets_per_h",
                "limits.websocket_messages_per_min", "limits.requests_per_s",
                "limits.connections_per_s"}
 COST_OF_HASHES = {"auth.argon2_memory_bytes", "auth.argon2_passes"}

@@ -26,7 +26,8 @@ from harness.waiting import wait_until
 MAIN_CURRENCY = "CHF"  # that of most listings
 
 
-RENAMED = {"checkout.hold_ms": "checkout.reservation_ms"}  # as docs/operate/format2.md asks
+RENAMED = {"checkout.hold_ms": "checkout.reservation_ms",  # as docs/operate/format2.md asks
+           "limits.rooms_per_h": "limits.tickets_per_h"}
 
 
 class OldMarket:
