@@ -83,7 +83,7 @@ export function Buying({ listing, quantity, setQuantity }: BuyingProps) {
 
   const unpaid = { ...body, buyer_price: listing.buyer_price, seller_kind };
   function paidWith({ address, method, total }: Choices) {
-    const complete = { payment_method: method, expected_total: total, check_parcels: address && true };
+    const complete = { payment_method: method, expected_total: total };
     return { ...unpaid, address, complete };
   }
   type Wanted = typeof unpaid & Partial<ReturnType<typeof paidWith>>;
