@@ -65,21 +65,19 @@ struct picture_file_collector {
   bool is_out_of_memory = false;
   std::optional<picture::file> widest_jpeg = {};
   std::vector<picture::file> files = {};
-  std::vector<picture::file> copies = {};
-  std::vector<std::string> contents = {};  ///< of `files`, then of `copies`
+  std::vector<std::string> contents = {};  ///< of `files`
 
   /// Returns false, and adds nothing, if a file of this size would be too large.
   bool add(const resalehub_picture_size& size) {
-    std::vector<std::string> encoded;
-    if (size.jpeg_size != 0)
-      encoded.emplace_back(reinterpret_cast<const char*>(size.jpeg), size.jpeg_size);
-    if (size.is_transparent || formats != opaque_files::jpeg) {
+    std::string encoded;
+    if (size.is_transparent || formats == opaque_files::webp) {
       auto webp = encode_webp(size.rgba, size.width, size.height);
       is_out_of_memory |= !webp;
-      encoded.push_back(std::move(webp).value_or(""));
+      encoded = std::move(webp).value_or("");
+    } else {
+      encoded.assign(reinterpret_cast<const char*>(size.jpeg), size.jpeg_size);
     }
-    for (const auto& one : encoded)
-      if (one.size() > picture::file_bytes_max) return false;
+    if (encoded.size() > picture::file_bytes_max) return false;
 
     const auto describe = [&](const std::string& file) {
       return picture::file{.width = size.width,
@@ -88,17 +86,13 @@ struct picture_file_collector {
                            .sha256 = to_hex(sha256_digest(file))};
     };
     if (files.empty() && formats == opaque_files::webp && !size.is_transparent) {
-      const auto jpeg = convert_to_jpeg(encoded.front());
+      const auto jpeg = convert_to_jpeg(encoded);
       is_out_of_memory |= !jpeg;
       if (jpeg && jpeg->size() > picture::file_bytes_max) return false;
       if (jpeg) widest_jpeg = describe(*jpeg);
     }
-    const auto prepend = [&](std::vector<picture::file>& to, std::size_t first, std::string& file) {
-      to.insert(to.begin(), describe(file));
-      contents.insert(contents.begin() + static_cast<std::ptrdiff_t>(first), std::move(file));
-    };
-    prepend(files, 0, encoded.front());
-    if (encoded.size() > 1) prepend(copies, files.size(), encoded.back());
+    files.insert(files.begin(), describe(encoded));
+    contents.insert(contents.begin(), std::move(encoded));
     return true;
   }
 };
@@ -118,7 +112,7 @@ result<decoded_picture> convert_picture(const picture_to_decode& given, std::int
       .pixels_max = static_cast<std::uint64_t>(pixels_max),
       .widths = picture::widths.data(),
       .width_count = given.is_check_only ? 1 : picture::widths.size(),
-      .wants_jpeg = given.formats != opaque_files::webp,
+      .wants_jpeg = given.formats == opaque_files::jpeg,
       .add_size =
           [](void* receiver, const resalehub_picture_size* size) {
             return static_cast<picture_file_collector*>(receiver)->add(*size);
@@ -133,7 +127,6 @@ result<decoded_picture> convert_picture(const picture_to_decode& given, std::int
   picture::manifest manifest{.content_type = is_webp ? "image/webp" : "image/jpeg",
                              .files = std::move(collected.files),
                              .perceptual_hash = facts.perceptual_hash};
-  if (!collected.copies.empty()) manifest.webp_copies = std::move(collected.copies);
   if (facts.has_qr_code) manifest.has_qr_code = true;
   if (collected.widest_jpeg) manifest.widest_jpeg = *collected.widest_jpeg;
   return decoded_picture{.source_type = type,

@@ -16,7 +16,6 @@ namespace resalehub {
 enum class opaque_files {
   jpeg,  ///< the fastest, for a file that is only checked
   webp,
-  jpeg_and_webp,  ///< as before data format 9
 };
 
 struct picture_to_decode {
