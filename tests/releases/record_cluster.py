@@ -35,7 +35,8 @@ def main():
     with release.make_clock() as clock, contextlib.ExitStack() as running:
         founder, *joiners = nodes = [
             Node(release.market["options"] | {"node.name": name, "links.port": free_port(),
-                                              "links.address": releases.CLUSTER_ADDRESS},
+                                              "links.address": releases.CLUSTER_ADDRESS,
+                                              "limits.tickets_per_h": None},
                  clock=clock)
             for name in releases.CLUSTER_NODES]
         release.extract("data", founder.directory)

@@ -37,7 +37,7 @@ from harness.waiting import wait_until
 from record import base32
 
 HOUR_MS = 3_600_000
-NEWER_OPTIONS = ("otp.client_per_h", "limits.imports_per_h")
+NEWER_OPTIONS = ("otp.client_per_h", "limits.imports_per_h", "limits.tickets_per_h")
 OPTIONS = {name: value for name, value in TEST_OPTIONS.items() if name not in NEWER_OPTIONS} | {
     "checkout.hold_ms": HOUR_MS, "auth.access_ms": HOUR_MS, "node.name": "shop-1"}
 CARD, SILENT_CARD, DECLINED_CARD = (

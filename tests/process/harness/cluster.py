@@ -17,7 +17,7 @@ import tempfile
 
 from harness import books
 from harness.client import admin_addresses
-from harness.node import CLUSTER_PORTS, TEST_OPTIONS, Node, binary, clean_environment
+from harness.node import CLUSTER_PORTS, TEST_OPTIONS, Node, binary, clean_environment, known_to
 from harness.connections import HttpConnection
 from harness.story import Market
 from harness.waiting import TIMEOUT_FACTOR, wait_until
@@ -152,7 +152,7 @@ class Cluster:
 
     def __init__(self, nodes=3, options=None, partitions=16, program=None):
         self.program = program or binary()
-        self.test_options = TEST_OPTIONS
+        self.test_options = known_to(self.program, TEST_OPTIONS)
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="resalehub-test-"))
         self.dir = self.folder / "cluster"
         self.base = reserve_ports()

@@ -27,7 +27,7 @@ TEST_OPTIONS = {
     "otp.client_per_h": 1_000_000,
     "limits.messages_per_min": 1_000_000,
     "limits.imports_per_h": 1_000_000,
-    "limits.rooms_per_h": 1_000_000,
+    "limits.tickets_per_h": 1_000_000,
     "limits.websocket_messages_per_min": 1_000_000,
     "limits.requests_per_s": 100_000,
     "limits.connections_per_s": 100_000,
@@ -55,6 +55,12 @@ def previous_binary():
     commit = (ROOT / "tests" / "previous_version").read_text().strip()
     built = ROOT / "build" / "previous" / commit / "build" / "resalehub"
     return os.environ.get("RESALEHUB_PREVIOUS_BINARY") or str(built)
+
+
+def known_to(program, options):
+    """Returns the options without those that are newer than this program."""
+    newer = {"limits.tickets_per_h"} if program == previous_binary() else set()
+    return {name: value for name, value in options.items() if name not in newer}
 
 
 def free_port():
@@ -112,9 +118,10 @@ class Node:
     # -- life --------------------------------------------------------------------------------------
 
     def command(self):
+        options = known_to(self.program, self.options)
         return [self.program, "serve", "--data-dir", str(self.data), "--http", self.http,
                 "--admin", self.admin] + [f"--{name}={self.option_text(value)}"
-                                          for name, value in self.options.items()
+                                          for name, value in options.items()
                                           if value is not None and not name.endswith(SECRETS)]
 
     def secret_variables(self):
