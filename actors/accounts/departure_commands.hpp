@@ -17,8 +17,9 @@ using departure_id = id<kind_prefix{"dpt"}.packed>;
 struct report_standing {
   std::uint64_t number = 0;
   account_standing standing = account_standing::good;
+  since_format<10, bool> is_fraud = {};  ///< the reason of the suspension or the ban
 };
-RESALEHUB_DESCRIBE(report_standing, number, standing)
+RESALEHUB_DESCRIBE(report_standing, number, standing, is_fraud)
 
 /// A deleted account counts as banned, and no later report replaces this one.
 inline constexpr report_standing account_closed{.number = INT64_MAX,
@@ -27,7 +28,11 @@ inline constexpr report_standing account_closed{.number = INT64_MAX,
 send report(const user_id& person, const report_standing& latest);
 
 /// Sent by a departure to an offer, an order or a moderation case of its person.
-struct end_trade {};
+struct end_trade {
+  since_format<10, bool> warns_partner = {};  ///< an open order warns its other side of fraud
+  since_format<10, bool> keeps_order = {};    ///< the person is only suspended
+};
+RESALEHUB_DESCRIBE(end_trade, warns_partner, keeps_order)
 
 inline user_id person_of(const entity_id& departed) { return {departed.slot, departed.unique}; }
 

@@ -38,9 +38,10 @@ call_port read_page(sweep position, const context& ctx) {
 }
 
 std::optional<trade_list> list_after(trade_list done, const report_standing& latest) {
+  const bool ends_orders = consequences_of(latest.standing).ends_orders;
   // The erasure of a deleted account closes its cases.
-  const bool ends_cases = latest.number != account_closed.number;
-  if (!consequences_of(latest.standing).ends_orders || done == trade_list::waiting_copies ||
+  const bool ends_cases = ends_orders && latest.number != account_closed.number;
+  if ((!ends_orders && !latest.is_fraud) || done == trade_list::waiting_copies ||
       (done == trade_list::purchases && !ends_cases))
     return std::nullopt;
   return static_cast<trade_list>(static_cast<int>(done) + 1);
@@ -56,6 +57,9 @@ decision<event> take_page(const state& s, const sweep& position, const index_row
   decision<event> d;
   const auto person = person_of(ctx.self);
   sweep next{.number = position.number, .round = position.round, .list = position.list};
+  end_trade ending{.warns_partner = s.latest.is_fraud};
+  if (s.latest.is_fraud && !consequences_of(s.latest.standing).ends_orders)
+    ending.keeps_order = true;
   for (const auto& [key, value] : rows) {
     if (position.list == trade_list::queued_cases &&
         unpack_trusted<moderation_case::assignment>(value).author != person)
@@ -64,7 +68,7 @@ decision<event> take_page(const state& s, const sweep& position, const index_row
         value == bidder::offers_row
             ? send_to(bidder::derive_id(person), s.latest)
             : send_to_one_of<offer_id, order_id, moderation::case_id>(
-                  row_key::id_at_end(key, kind_in(position.list)).value(), end_trade{}));
+                  row_key::id_at_end(key, kind_in(position.list)).value(), ending));
   }
   if (rows.size() == page_rows_max) {
     // The next page waits for a delivery of this one, so that the outbox stays short.

@@ -1,8 +1,8 @@
 #pragma once
 /// Ends the trades of a person who can no longer act (docs/rules/orders.md). It pages through the
-/// person's offers and, after a ban or a deletion, their orders, and after a ban their open cases.
-/// Each gets `end_trade`, and decides what that means in its phase. The position of a sweep is the
-/// tag of its pending delivery, so it continues after any failure.
+/// person's offers and, after a ban, a deletion or fraud, their orders, and after a ban their open
+/// cases. Each gets `end_trade`, and decides what that means in its phase. The position of a sweep
+/// is the tag of its pending delivery, so it continues after any failure.
 
 #include <string>
 #include <variant>

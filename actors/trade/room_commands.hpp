@@ -18,7 +18,8 @@ inline room_id derive_id(const user_id& buyer, const entity_id& about, market_pa
 }
 
 /// Opens the room of `buyer` and `listing` unless it exists. An offer sends it for itself, and the
-/// gateway for an order. A repeated or late one changes nothing.
+/// gateway for an order. An order sends it if one side is restricted for fraud. A repeated or late
+/// one changes nothing.
 struct link_deal {
   listing_id listing;
   user_id buyer;

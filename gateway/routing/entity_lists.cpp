@@ -131,6 +131,7 @@ handler_result respond_with_replies(const request_context& context, list_query l
       if (const auto id = row_key::id_at_end(row.key, list.kind))
         queries.emplace_back(query).to = *id;
     CO_TRY_VOID(co_await fetch_matching_entities(context, list, std::move(queries), read, items));
+    if (list.revise_replies) CO_TRY_VOID(co_await list.revise_replies(items));
   }
   // Look for one more row, so that the last page does not promise another one that is empty.
   const auto last_key = reader.last_key();

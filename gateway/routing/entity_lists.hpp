@@ -35,6 +35,8 @@ struct list_query {
   /// Return whether an index row, or an entity's reply, belongs to the list. Empty: all do.
   std::function<bool(std::string_view value)> matches_row{};
   std::function<bool(const json_document& reply)> matches_entity{};
+  /// If set, removes or changes replies by what other entities say. It may get a reply twice.
+  std::function<task<result<done>>(std::vector<document_ptr>& replies)> revise_replies{};
   /// If set, takes the place of the index: returns at most `limit` rows after a key.
   std::function<task<result<std::vector<listed_row>>>(const std::string& after, std::size_t limit)>
       read_rows{};

@@ -531,6 +531,10 @@ struct read_session {
 };
 /// Sent by the gateway or the user.
 struct read_seller_status {};
+/// Sent by the gateway. The reply is true if the person is suspended or banned for fraud.
+struct read_fraud_status {
+  static constexpr std::uint32_t since_format = 10;
+};
 struct read_public_profile {};  ///< Sent by anybody.
 /// Sent by the user. The reply is the `session_list`, newest first.
 struct list_sessions {
@@ -700,7 +704,7 @@ RESALEHUB_PROTOCOL(
         internal_reply<credentials, read_credentials>,
         internal_reply<adoption_status, read_adoption>,
         internal_reply<session_validity, read_session>,
-        internal_reply<seller_status, read_seller_status>,
+        internal_reply<seller_status, read_seller_status>, internal_reply<bool, read_fraud_status>,
         internal_reply<std::vector<key_summary>, list_keys>,
         internal_reply<moderation::submission, moderation::read_reported>,
         client_reply<staff_invitation_list, list_invitations>,

@@ -170,7 +170,9 @@ result<decision<event>> handle(const state& s, const set_standing& c, const cont
   spread_standing(s, c.standing != account_standing::good, d.effects, fraud_measure_of(c));
   d.effects.emplace_back(
       report_standing(s, quota::of_buyer(s.id), c.standing != account_standing::good));
-  d.effects.emplace_back(departure::report(s.id, {.number = s.version, .standing = c.standing}));
+  departure::report_standing latest{.number = s.version, .standing = c.standing};
+  if (fraud_measure_of(c) && has_format<10>(ctx.format)) latest.is_fraud = true;
+  d.effects.emplace_back(departure::report(s.id, latest));
   return d;
 }
 

@@ -44,6 +44,13 @@ result<reply_value> answer_query(const state& s, const read_seller_status&, cons
   if (!ctx.is_from(sent_by::gateway | sent_by::self)) return entity_not_found();
   return reply_value{seller_status{s.id, s.is_seller}};
 }
+result<reply_value> answer_query(const state& s, const read_fraud_status&, const context& ctx) {
+  if (!ctx.is_from(sent_by::gateway)) return entity_not_found();
+  const auto& own = s.access.privileges;
+  const bool is_fraud =
+      own.standing != account_standing::good && own.standing_reason == restriction_reason::fraud;
+  return reply_value{is_fraud};
+}
 result<reply_value> answer_query(const state& s, const read_public_profile&, const context& ctx) {
   const public_profile known{.id = s.id,
                              .display_name = public_name(s),

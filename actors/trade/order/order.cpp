@@ -4,6 +4,7 @@
 
 #include "actors/accounts/picture_use.hpp"
 #include "actors/accounts/user/user.hpp"
+#include "actors/community/room.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/outage_rules.hpp"
 #include "actors/entity/push_types.hpp"
@@ -89,10 +90,23 @@ refusal handle(draft& d, const report_shipment& c) {
   return {};
 }
 
+/// Opens the order's conversation unless it exists. Every room of a person who is restricted for
+/// fraud, also a new one, warns its other member.
+void warn_partner(draft& d) {
+  const auto& sold = d.s.details;
+  const room::link_deal link{.listing = sold.lines.front().item.listing_id,
+                             .buyer = sold.buyer,
+                             .seller = sold.seller,
+                             .order = d.s.id};
+  d.add_effect(send_to(room::derive_id(link.buyer, link.listing, d.ctx.parts), link));
+}
+
 /// Does what the person could have done. All other steps that they owe end at their deadlines.
-refusal handle(draft& d, const end_trade&) {
+refusal handle(draft& d, const end_trade& c) {
   const auto gone = role_of(d.s, departure::person_of(d.ctx.caller));
   if (!gone) return entity_not_found();
+  if (c.warns_partner && open_since(d.s)) warn_partner(d);
+  if (c.keeps_order) return {};
   if (d.s.phase == phase::paid || (d.s.phase == phase::accepted && gone == role::seller))
     return handle(d, cancel{});
   if (gone == role::buyer && is_return_unsent(d.s)) return d.advance(milestone::return_cancelled);

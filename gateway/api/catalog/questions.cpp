@@ -1,4 +1,8 @@
-#include "actors/catalog/question.hpp"
+#include "gateway/api/catalog/questions.hpp"
+
+#include <algorithm>
+
+#include "actors/accounts/user/user.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/api/shared/screening.hpp"
 #include "gateway/routing/entity_lists.hpp"
@@ -39,6 +43,39 @@ handler_result answer_question(request_context& context, const question::text_bo
   co_return co_await context.relay_to_path(command);
 }
 
+/// Returns those of `people` who are restricted for fraud, but never the caller.
+task<result<std::vector<user_id>>> find_fraudsters(const request_context& context,
+                                                   std::vector<user_id> people) {
+  std::vector<user_id> others;
+  std::vector<request_envelope> queries;
+  for (const auto& one : people) {
+    if (context.caller_id() == one || std::ranges::count(others, one) > 0) continue;
+    others.push_back(one);
+    queries.push_back(context.gateway_request_to(one, user::read_fraud_status{}));
+  }
+  std::vector<user_id> found;
+  if (queries.empty()) co_return found;
+  auto replies = co_await await_replies<reply_type_of<user::read_fraud_status>>(
+      query_nearest(context.loop, std::move(queries), nullptr));
+  for (std::size_t i = 0; i < others.size(); ++i) {
+    if (!replies[i].ok() && replies[i].problem().code != code::not_found)
+      co_return replies[i].problem();
+    if (replies[i].ok() && *replies[i]) found.push_back(others[i]);
+  }
+  co_return found;
+}
+
+task<result<done>> revise_questions(const request_context& context,
+                                    std::vector<document_ptr>& replies) {
+  std::vector<question::view> questions;
+  for (const auto& one : replies)
+    questions.push_back(dynamic_cast<const typed_document<question::view>&>(*one).value);
+  CO_TRY(shown, co_await hide_questions_of_fraud(context, std::move(questions)));
+  replies.clear();
+  for (auto& one : shown) replies.push_back(to_document(std::move(one)));
+  co_return done{};
+}
+
 handler_result list_questions(request_context& context) {
   CO_TRY(listing, context.path_id<listing_id>());
   // Refuse an invalid cursor before reading the listing, as for any other invalid parameter.
@@ -46,16 +83,42 @@ handler_result list_questions(request_context& context) {
   CO_TRY_VOID(co_await context.call(listing, listing::read_quote{}));
   // The list leaves out questions that the caller may not see: they answer with not_found.
   list_query questions{.index = question::listing_questions_index(listing), .slot = listing.slot};
+  questions.revise_replies = [&context](std::vector<document_ptr>& replies) {
+    return revise_questions(context, replies);
+  };
   co_return co_await respond_with_entity_list(context, std::move(questions), question::read{});
 }
 
 }  // namespace
 
+task<result<std::vector<question::view>>> hide_questions_of_fraud(
+    const request_context& context, std::vector<question::view> questions) {
+  if (!has_format<10>(context.services().ports.entities.cluster_format())) co_return questions;
+  std::vector<user_id> writers;
+  for (const auto& one : questions) {
+    writers.push_back(one.details.author.id);
+    if (one.answer) writers.push_back(one.details.seller_id);
+  }
+  CO_TRY(hidden, co_await find_fraudsters(context, std::move(writers)));
+  std::vector<question::view> shown;
+  for (auto& one : questions) {
+    if (std::ranges::count(hidden, one.details.author.id) > 0) continue;
+    if (std::ranges::count(hidden, one.details.seller_id) > 0) {
+      one.answer.reset();
+      one.answer_warnings.clear();
+      if (one.status == question::phase::answered) one.status = question::phase::approved;
+    }
+    shown.push_back(std::move(one));
+  }
+  co_return shown;
+}
+
 api_resource question_routes() {
   using enum http_method;
   return {.name = "Questions",
           .description =
-              "Only its author sees a question or an answer that moderation holds or has rejected.",
+              "Only its author sees a question or an answer that moderation holds or has rejected, "
+              "or whose author is suspended or banned for fraud.",
           .scope = "messages",
           .path_parameters = {{"id", "The id of the listing, or of the question."}},
           .example_values = R"({

@@ -6,6 +6,7 @@
 #include "actors/community/room.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/trade/order/order.hpp"
+#include "gateway/api/catalog/questions.hpp"
 #include "gateway/api/shared/screening.hpp"
 
 namespace resalehub {
@@ -76,7 +77,7 @@ task<result<std::vector<question::view>>> find_questions_of_room(const request_c
   CO_TRY(asked, visible_views(std::move(replies)));
   std::erase_if(asked,
                 [&](const question::view& one) { return one.details.author.id != about.buyer; });
-  co_return asked;
+  co_return co_await hide_questions_of_fraud(context, std::move(asked));
 }
 
 /// Prefers a room in which somebody has written, and then the one that was active last.

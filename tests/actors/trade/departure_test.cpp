@@ -34,6 +34,22 @@ receive_answer page_for(const departure_outcome& d, std::uint8_t count) {
 
 }  // namespace
 
+TEST_CASE("a suspension for fraud reaches the orders, and ends no order or case", "[departure]") {
+  const report_standing fraud{.number = 5,
+                              .standing = account_standing::suspended,
+                              .is_fraud = true};
+  given_departure one{self};
+  const auto started = one.when(eve, fraud);
+  one.after(eve, fraud);
+  const auto offers = one.when(self, page_for(started, 0));
+  const auto sales = one.when(self, page_for(offers, 1));
+  const auto purchases = one.when(self, page_for(sales, 1));
+  const auto warning = pack_command(end_trade{.warns_partner = true, .keeps_order = true});
+  CHECK(sales.effects<send>().at(0).command == warning);
+  CHECK(purchases.effects<send>().at(0).command == warning);
+  CHECK(purchases.effects<call_port>().empty());
+}
+
 TEST_CASE("a ban sweeps the offers, orders and cases page by page, three times", "[departure]") {
   given_departure one{self};
   one.when(nth<user_id>(2), ban).refused(code::not_found);

@@ -113,6 +113,43 @@ def test_fraud_hides_the_delivered_messages_until_the_account_is_reinstated(
     wait_for(lambda: texts(seller, room), [message["text"]])
 
 
+def restrict(moderator, person, reason, measure="suspend"):
+    moderator.api.post(f"/v1/admin/users/{person.id}/{measure}", {"reason": reason}).expect(200)
+
+
+def test_fraud_hides_public_questions_until_the_account_is_reinstated(market, seller, moderator):
+    listing = coat(seller)
+    path = f"/v1/listings/{listing['id']}/questions"
+    rude, scammer = market.person(), market.person()
+    room = scammer.open_room(listing)
+    for person, text in (rude, "Is it warm?"), (scammer, "Is it new?"):
+        person.api.post_with_key(path, {"text": text}).expect(201)
+    restrict(moderator, rude, "abuse")
+    restrict(moderator, scammer, "fraud")
+
+    def asked(api, limit):
+        return [one["text"] for one in api.get(f"{path}?limit={limit}").expect(200)["data"]]
+
+    assert asked(market.visitor(), 1) == asked(seller.api, 2) == ["Is it warm?"]
+    assert seller.api.get(f"/v1/rooms/{room['id']}/deal").expect(200)["questions"] == []
+    assert asked(scammer.api, 2) == ["Is it new?", "Is it warm?"]
+    market.staff("administrator").api.post(f"/v1/admin/users/{scammer.id}/reinstate").expect(200)
+    assert asked(market.visitor(), 2) == ["Is it new?", "Is it warm?"]
+
+
+@pytest.mark.parametrize(("measure", "status"), [("suspend", "paid"), ("ban", "cancelled")])
+def test_fraud_warns_the_partners_of_open_orders(market, moderator, measure, status):
+    scammer, seller, buyer = market.seller(), market.seller(), market.person()
+    scammer.buy(coat(seller))
+    buyer.buy(coat(scammer))
+    wait_for(lambda: len(seller.orders("seller")) + len(scammer.orders("seller")), 2)
+    restrict(moderator, scammer, "fraud", measure)
+    for partner in seller, buyer:
+        wait_for(lambda api=partner.api: [
+            one["type"] for one in api.get_all("/v1/notifications")].count("room.fraud_warning"), 1)
+    wait_for(lambda: [one["status"] for one in buyer.orders()], [status])
+
+
 def test_other_words_an_edit_a_reply_or_a_question_do_not_get_past_the_count(market, buyer):
     approach(market, buyer, "What is your e-mail address?")
     approach(market, buyer, "Please send me your phone number")
