@@ -1,5 +1,10 @@
 #include "actors/extras/allowance.hpp"
 
+#include <algorithm>
+#include <ranges>
+#include <span>
+
+#include "actors/catalog/listing/listing.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/extras/prices.hpp"
@@ -41,7 +46,10 @@ result<instant> end_of_new_pass(const state& s, const extras::benefit& wanted, c
 result<decision<event>> handle(const state& s, const take_permit& c, const context& ctx) {
   const listing_id listing{ctx.caller};
   const auto* pass = find_pass(s, c.category, c.own_category.value_or(c.category), ctx.now);
-  bool is_granted = pass != nullptr;
+  const bool adds_to_pass =
+      pass != nullptr && pass->listings && std::ranges::count(*pass->listings, listing) == 0;
+  const bool is_pass_full = adds_to_pass && pass->listings->size() >= pass_listings_max;
+  bool is_granted = pass != nullptr && !is_pass_full;
   std::int64_t counted = 0;
   for (const auto& one : s.taken) {
     if (one.category != c.category || one.at + counted_period <= ctx.now) continue;
@@ -49,8 +57,8 @@ result<decision<event>> handle(const state& s, const take_permit& c, const conte
     is_granted = is_granted || one.listing == listing;
   }
   decision<event> d;
-  if (pass != nullptr && pass->listings && pass->listings->size() < pass_listings_max &&
-      std::ranges::count(*pass->listings, listing) == 0)
+  if (adds_to_pass && !is_pass_full &&
+      (has_format<10>(ctx.format) || pass->listings->size() < withdrawal_page_size))
     d.events = {pass_used{.category = pass->category, .listing = listing}};
   if (!is_granted && counted < c.free_listings) {
     is_granted = true;
@@ -67,7 +75,7 @@ result<decision<event>> handle(const state& s, const extras::grant_benefit& c, c
                     .ends_at = end};
   if (const auto* set = extras::settings_in(ctx.settings.get()); set != nullptr) {
     pass.exceptions.emplace();
-    pass.listings.emplace();
+    if (!c.is_final) pass.listings.emplace();
     for (const auto& one : set->prices)
       if (auto other = extras::category_of(one); other.size() > pass.category.size())
         pass.exceptions->push_back(std::move(other));
@@ -76,13 +84,34 @@ result<decision<event>> handle(const state& s, const extras::grant_benefit& c, c
                          .reply = {.content = reply_value{extras::benefit_period{end}}}};
 }
 
+/// Sends the withdrawal to the first page of `listings`, and sets a timer for each further page.
+void spread_withdrawal(const std::vector<listing_id>& listings, extras::revoke_benefit withdrawal,
+                       const context& ctx, std::vector<effect>& effects) {
+  withdrawal.listings.reset();
+  for (const auto& one : listings | std::views::take(withdrawal_page_size))
+    effects.emplace_back(send_to(one, withdrawal));
+  for (std::size_t page = 1; page * withdrawal_page_size < listings.size(); ++page) {
+    const auto rest = std::span{listings}.subspan(page * withdrawal_page_size);
+    const auto ids = rest.first(std::min(rest.size(), withdrawal_page_size));
+    withdrawal.listings.emplace(ids.begin(), ids.end());
+    effects.emplace_back(set_timer_at<command>(
+        "withdrawal/" + to_text(ctx.caller) + "/" + std::to_string(page),
+        ctx.now + std::chrono::seconds{static_cast<std::int64_t>(page)}, withdrawal));
+  }
+}
+
 result<decision<event>> handle(const state& s, const extras::revoke_benefit& c,
                                const context& ctx) {
+  if (ctx.caller == ctx.self) {
+    decision<event> page;
+    if (c.listings) spread_withdrawal(*c.listings, c, ctx, page.effects);
+    return page;
+  }
   const auto found = s.passes.find(c.benefit.category);
   if (found == s.passes.end() || found->second.purchase != ctx.caller) return decision<event>{};
   decision<event> d{.events = {pass_revoked{found->first}}};
   if (const auto& listings = found->second.listings; listings && c.is_withdrawal)
-    for (const auto& one : *listings) d.effects.emplace_back(send_to(one, c));
+    spread_withdrawal(*listings, c, ctx, d.effects);
   return d;
 }
 
@@ -99,7 +128,8 @@ void apply_event(state& s, const pass_revoked& e) { s.passes.erase(e.category); 
 }  // namespace
 
 RESALEHUB_SENDERS(sent<take_permit>{sent_by::entity<listing_id>},
-                  sent<extras::grant_benefit, extras::revoke_benefit>{sent_by::entity<extra_id>})
+                  sent<extras::grant_benefit>{sent_by::entity<extra_id>},
+                  sent<extras::revoke_benefit>{sent_by::entity<extra_id> | sent_by::self})
 
 RESALEHUB_DECIDE_BY_HANDLE()
 RESALEHUB_APPLY_BY_EVENT()

@@ -14,8 +14,11 @@ inline allowance_id derive_id(const user_id& seller) { return {seller.slot, sell
 
 /// A free listing counts for this long.
 inline constexpr std::chrono::days counted_period{30};
-/// A pass remembers this many of its listings, which a withdrawal takes off sale.
-inline constexpr std::size_t pass_listings_max = 1000;
+/// A pass with a right of withdrawal covers this many listings, because it must remember them all:
+/// a withdrawal takes them off sale.
+inline constexpr std::size_t pass_listings_max = 20'000;
+/// One commit sends a withdrawal to this many listings, so that its log entry stays small.
+inline constexpr std::size_t withdrawal_page_size = 1000;
 
 struct free_permit_taken {
   std::string category;
@@ -28,7 +31,7 @@ struct pass_started {
   instant ends_at;
   /// The categories that had other prices then. A later price list takes nothing from the pass.
   since_format<9, std::vector<std::string>> exceptions = {};
-  since_format<9, std::vector<listing_id>> listings = {};
+  since_format<9, std::vector<listing_id>> listings = {};  ///< unset without a right of withdrawal
 };
 struct pass_used {
   std::string category;

@@ -180,11 +180,17 @@ void post_income(draft& d, ledger::reason why, std::int64_t amount) {
                      {amount, d.s.price.currency});
 }
 
+void send_grant(draft& d, const extras::benefit& bought) {
+  extras::grant_benefit command{bought};
+  if (!d.s.withdrawal_days && has_format<10>(d.ctx.format)) command.is_final = true;
+  d.add_effect(send_benefit(command, grant_tag));
+}
+
 void take_money(draft& d) {
   d.add(paid{});
   post_income(d, enum_from_name<ledger::reason>(name_of(d.s.benefit.kind)).value(),
               d.s.price.amount);
-  d.add_effect(send_benefit(extras::grant_benefit{d.s.benefit}, grant_tag));
+  send_grant(d, d.s.benefit);
 }
 
 void set_returned(draft& d, std::int64_t total) {
@@ -238,7 +244,7 @@ void restore_after_chargeback(draft& d) {
   d.add(chargeback_won{});
   if (rest.kind == extra_kind::bump || (rest.kind != extra_kind::listing_fee && rest.days <= 0))
     d.add(granted{});
-  else d.add_effect(send_benefit(extras::grant_benefit{rest}, grant_tag));
+  else send_grant(d, rest);
 }
 
 /// Returns what the seller's payment costs the market, or may still cost it. The payment itself

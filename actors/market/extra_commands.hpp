@@ -35,6 +35,7 @@ RESALEHUB_DESCRIBE_GROUP(benefit, kind, seller_id, listing_id, category, days)
 /// gets the money back.
 struct grant_benefit {
   extras::benefit benefit;
+  resalehub::since_format<10, bool> is_final = {};  ///< the seller has no right of withdrawal
   static constexpr std::uint32_t since_format = 8;
 };
 /// The seller's query before paying. It is answered like `grant_benefit`, but changes nothing.
@@ -50,6 +51,8 @@ struct revoke_benefit {
   extras::benefit benefit;
   /// The allowance then passes this command on to the listings that the pass has published.
   resalehub::since_format<9, bool> is_withdrawal = {};
+  /// Set only in a timer of the allowance: a further page of those listings.
+  resalehub::since_format<10, std::vector<listing_id>> listings = {};
   static constexpr std::uint32_t since_format = 8;
 };
 /// Sent to an extra by its listing, which moderation has rejected. A repetition changes nothing.
@@ -58,10 +61,10 @@ struct refund_rejected {
   resalehub::since_format<9, bool> is_unusable = {};
   static constexpr std::uint32_t since_format = 8;
 };
-RESALEHUB_DESCRIBE(grant_benefit, benefit)
+RESALEHUB_DESCRIBE(grant_benefit, benefit, is_final)
 RESALEHUB_DESCRIBE(check_benefit, benefit)
 RESALEHUB_DESCRIBE(benefit_period, ends_at)
-RESALEHUB_DESCRIBE(revoke_benefit, benefit, is_withdrawal)
+RESALEHUB_DESCRIBE(revoke_benefit, benefit, is_withdrawal, listings)
 RESALEHUB_DESCRIBE(refund_rejected, is_unusable)
 
 }  // namespace resalehub::extras

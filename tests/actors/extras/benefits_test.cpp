@@ -19,7 +19,8 @@ const auto purchase = nth<extra_id>(1);
 const auto second_purchase = nth<extra_id>(2);
 
 /// Flats need a fee, and bicycles are free.
-listing_case with_prices(listing_case one) {
+template <class Case>
+Case with_prices(Case one) {
   auto document = settings();
   document.extras =
       market::extras_settings{.on = true,
@@ -120,6 +121,39 @@ TEST_CASE("a free listing counts for 30 days, and a pass lifts the limit", "[ext
   CHECK_FALSE(permits_another(days{7}));
   own.after(purchase, extras::revoke_benefit{pass.benefit});
   CHECK_FALSE(permits_another(days{6}));
+}
+
+TEST_CASE("a withdrawal reaches every listing of a pass, page by page", "[extras]") {
+  const auto self = allowance::derive_id(seller);
+  const allowance::take_permit take{.category = "flats"};
+  allowance::pass_started pass{.category = "flats",
+                               .purchase = purchase,
+                               .ends_at = noon + days{7}};
+  pass.listings.emplace(allowance::pass_listings_max - 1, item);
+  auto own = allowance_case{self}.after_event(pass).after(nth<listing_id>(2), take);
+  CHECK(own.when(item, take).reply_as<allowance::permit_answer>().is_granted);
+  CHECK_FALSE(own.when(nth<listing_id>(3), take).reply_as<allowance::permit_answer>().is_granted);
+
+  extras::revoke_benefit withdrawal{grant(extra_kind::pass).benefit};
+  withdrawal.is_withdrawal = true;
+  const auto first = own.when(purchase, withdrawal);
+  auto sends = first.effects<send>();
+  CHECK(sends.size() == allowance::withdrawal_page_size);
+  own.after(purchase, withdrawal);
+  for (const auto& timer : first.effects<set_timer>()) {
+    const auto page = unpack_trusted<allowance::command>(timer.command, "a timer has a command");
+    for (const auto& one : own.when(self, page).effects<send>()) sends.push_back(one);
+  }
+  REQUIRE(sends.size() == allowance::pass_listings_max);
+  CHECK(sends.back().to == nth<listing_id>(2));
+}
+
+TEST_CASE("a pass without a right of withdrawal remembers no listings", "[extras]") {
+  auto pass = grant(extra_kind::pass);
+  pass.is_final = true;
+  const auto own = with_prices(allowance_case{allowance::derive_id(seller)}).after(purchase, pass);
+  const auto outcome = own.when(item, allowance::take_permit{.category = "flats"});
+  CHECK(outcome.then().reply_as<allowance::permit_answer>().is_granted);
 }
 
 TEST_CASE("golden bytes of allowance events decode", "[extras]") {
