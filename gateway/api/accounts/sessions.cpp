@@ -5,6 +5,7 @@
 
 #include <array>
 
+#include "actors/accounts/admission.hpp"
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/user/user.hpp"
 #include "actors/market/active_settings.hpp"
@@ -329,6 +330,10 @@ handler_result start_first_session(const request_context& context, const user_id
   // Two people who sign up are both anonymous and may have chosen the same key.
   request.id = derive_request_id("signup", key, command.profile.email.value);
   auto response = co_await context.send(std::move(request));
+  // Revoking an operator's invitation stores its account as deleted.
+  if (!response && invitation && !command.invitation &&
+      response.problem().code == code::invalid_transition)
+    co_return admission::denied_problem("invitation", "You need a valid invitation.");
   // The account does this reliably, but perhaps only after the response.
   if (response && invitation)
     std::ignore = co_await use_member_invitation(context, invitation->value, account);

@@ -57,8 +57,10 @@ bool sign_up_needs_code(const gateway_services& shared);
 task<result<user_id>> admit_account(request_context& context, std::string_view key,
                                     user::sign_up& command,
                                     const std::optional<signed_value_text>& invitation);
-/// Returns a token that admits one account to a market that requires invitations.
-std::string make_signup_invitation(const request_context& context, instant expires_at);
+/// Returns a token that admits one account to a market that requires invitations. With the id of
+/// one of the caller's staff invitations, the token works only while that is open.
+std::string make_signup_invitation(const request_context& context, instant expires_at,
+                                   std::optional<std::string> staff_invitation_id = {});
 std::vector<route> sign_up_routes();
 
 // -- one_time_codes.cpp ---------------------------------------------------------------------------

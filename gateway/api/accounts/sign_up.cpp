@@ -31,6 +31,12 @@ struct signup_body {
 struct signup_invitation {
   user_id account;
   instant expires_at;
+  std::optional<user_id> inviter = {};  ///< set together with `staff_invitation_id`
+  std::optional<std::string> staff_invitation_id = {};
+};
+struct invitation_revocation_body {
+  //! The secret that `POST /admin/invitations` has returned.
+  signed_value_text invitation;
 };
 struct invitation_view {
   std::string invitation;
@@ -42,7 +48,8 @@ struct signup_hook_body {
   std::string client_address;
 };
 RESALEHUB_DESCRIBE(signup_body, profile, password, choices, invitation, otp_id, code)
-RESALEHUB_DESCRIBE(signup_invitation, account, expires_at)
+RESALEHUB_DESCRIBE(signup_invitation, account, expires_at, inviter, staff_invitation_id)
+RESALEHUB_DESCRIBE(invitation_revocation_body, invitation)
 RESALEHUB_DESCRIBE(invitation_view, invitation, url, expires_at)
 RESALEHUB_DESCRIBE(signup_hook_body, profile, client_address)
 
@@ -153,18 +160,49 @@ handler_result create_invitation(request_context& context) {
   co_return json_response(201, view);
 }
 
+/// Stores the invitation's account as deleted, so that no sign-up can create it.
+handler_result revoke_invitation(request_context& context, const invitation_revocation_body& body) {
+  const auto& shared = context.services();
+  const auto invited =
+      read_signed_value<signup_invitation>(shared.keys, body.invitation.value, shared.now());
+  if (!invited) co_return problem{code::not_found, "This invitation is wrong or has expired."};
+  CO_TRY_VOID(co_await context.call(invited->account, user::adopt_deleted{}));
+  CO_TRY(account, co_await context.call(invited->account, user::read_adoption{}));
+  if (account.phase != user::phase::anonymized)
+    co_return problem{
+        code::invalid_transition,
+        "This invitation is used. You can ban its account, " + to_text(invited->account) + "."};
+  co_return no_content();
+}
+
+/// Refuses an invitation that belongs to a staff invitation which has ended.
+task<std::optional<problem>> check_not_withdrawn(const request_context& context,
+                                                 const signup_invitation& invited) {
+  if (!invited.inviter || !invited.staff_invitation_id) co_return std::nullopt;
+  const auto open =
+      co_await context.call(context.gateway_request_to(*invited.inviter, user::list_invitations{}));
+  if (!open && open.problem().code != code::not_found) co_return open.problem();
+  if (open &&
+      std::ranges::count(open->data, *invited.staff_invitation_id, &user::staff_invitation::id) > 0)
+    co_return std::nullopt;
+  co_return admission::denied_problem("invitation", "You need a valid invitation.");
+}
+
 }  // namespace
 
 bool sign_up_needs_code(const gateway_services& shared) {
   return shared.options.sign_in.admission.requires_code || !shared.current().mail_url->empty();
 }
 
-std::string make_signup_invitation(const request_context& context, instant expires_at) {
+std::string make_signup_invitation(const request_context& context, instant expires_at,
+                                   std::optional<std::string> staff_invitation_id) {
   const auto& shared = context.services();
   auto& random = shared.ports.entropy;
-  const signup_invitation invitation{
+  signup_invitation invitation{
       .account = {context.home_slot(random.next() % slots_max), random.random_ulid(shared.now())},
-      .expires_at = expires_at};
+      .expires_at = expires_at,
+      .staff_invitation_id = std::move(staff_invitation_id)};
+  if (invitation.staff_invitation_id) invitation.inviter = context.user();
   return sign_value(shared.keys, invitation);
 }
 
@@ -183,6 +221,7 @@ task<result<user_id>> admit_account(request_context& context, std::string_view k
   const bool is_closed = is_joined_by_invitation(context);
   const bool has_given_id = invited && (rules.admission.requires_invitation || is_closed);
   if (has_given_id) {
+    CO_TRY_VOID(co_await check_not_withdrawn(context, *invited));
     account = invited->account;
   } else if (is_closed) {
     const auto setup_refusal = co_await check_setup_token(context, token);
@@ -225,6 +264,11 @@ std::vector<route> sign_up_routes() {
                    .responses = {json_response_spec<invitation_view>(201)},
                    .example_values =
                        R"({"invitation": "krFzaWdu", "url": "https://shop.example/sign-up"})"}),
+      admin_route({.at = {http_method::post, "/admin/invitations/revoke"},
+                   .summary = "Revokes an invitation that nobody has used.",
+                   .handler = with_body<revoke_invitation>,
+                   .problems = {code::not_found, code::invalid_transition},
+                   .example_values = R"({"invitation": "krFzaWdu"})"}),
   };
 }
 

@@ -50,7 +50,7 @@ handler_result invite_to_staff(request_context& context, const staff_invitation_
   const staff_invitation_token token{context.user(), made.id, email, made.expires_at};
   auto url = shared.options.messages->site_url + "/account/invitation";
   if (shared.options.sign_in.admission.requires_invitation || is_joined_by_invitation(context))
-    url += "?invitation=" + make_signup_invitation(context, made.expires_at);
+    url += "?invitation=" + make_signup_invitation(context, made.expires_at, made.id);
   url += '#' + sign_value(shared.keys, token);
   co_return json_response(201, staff_invitation_link{made.id, url, made.expires_at});
 }

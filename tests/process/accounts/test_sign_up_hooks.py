@@ -5,6 +5,7 @@ import base64
 import pytest
 from standardwebhooks import Webhook
 
+from harness.books import verify
 from harness.client import Client
 from harness.codes import Mailbox, wrong
 from harness.receiver import Receiver, respond_with
@@ -35,6 +36,24 @@ def test_an_invitation_admits_one_account_of_an_allowed_domain(start_node):
     change = {"purpose": "change_email", "email": "a@spam.example"}
     api = Client(node.http, session["access_token"])
     assert reason(api.post("/v1/auth/otp", change)) == "domain"
+
+
+def test_an_invitation_can_be_revoked_until_it_is_used(start_node):
+    node = start_node({"signup.require_invitation": True})
+    operator = Client(node.admin)
+    leaked, used = (operator.post("/admin/invitations").expect(201)["invitation"] for _ in range(2))
+
+    def revoke(invitation):
+        return operator.post("/admin/invitations/revoke", {"invitation": invitation})
+
+    for _ in range(2):
+        revoke(leaked).expect(204)
+    assert reason(sign_up(node, "a@example.org", invitation=leaked)) == "invitation"
+    session = sign_up(node, "a@example.org", invitation=used).expect(201)
+    revoke(used).expect_problem(409, "invalid_transition")
+    Client(node.http, session["access_token"]).get("/v1/me").expect(200)
+    revoke(used[:-4]).expect_problem(404, "not_found")
+    verify(node.admin)
 
 
 def test_a_required_code_must_have_gone_to_the_new_address(start_node):

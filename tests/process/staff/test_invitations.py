@@ -71,14 +71,17 @@ def test_a_link_admits_to_a_closed_market(start_node: Callable[..., Node]) -> No
     node = start_node({"signup.require_invitation": True})
     market = Market(node.http, node.admin)
 
-    def sign_up(email: str, url: str) -> Client:
+    def sign_up(email: str, url: str, status: int = 201) -> Client:
         [invitation] = parse_qs(urlsplit(url).query)["invitation"]
         body = {"email": email, "password": PASSWORD, "display_name": "Ada", "locale": "en"}
         made = market.visitor().post_with_key("/v1/auth/signup", body | {"invitation": invitation})
-        return Client(node.http, made.expect(201)["access_token"])
+        return Client(node.http, made.expect(status).get("access_token"))
 
     owner = sign_up("ada@example.com", market.operator().post("/admin/invitations").json["url"])
     set_roles(market, owner.get("/v1/me").json["id"], "administrator")
     lift(node, "staff_second_factor")
     link = invite(owner, "ben@example.com")
     sign_up("ben@example.com", link["url"]).post(ACCEPT, token_of(link)).expect(204)
+    withdrawn = invite(owner, "cy@example.com")
+    owner.delete(f"/v1/admin/staff-invitations/{withdrawn['id']}").expect(204)
+    sign_up("cy@example.com", withdrawn["url"], 403)
