@@ -2,6 +2,9 @@
 
 #include "gateway/api/accounts/sign_in.hpp"
 
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/use_awaitable.hpp>
+
 #include "actors/accounts/email_claim.hpp"
 #include "gateway/auth/authenticator_codes.hpp"
 #include "gateway/auth/webauthn.hpp"
@@ -96,7 +99,13 @@ RESALEHUB_DESCRIBE(sign_in_methods_view, signup_needs_code, signup_needs_invitat
 RESALEHUB_DESCRIBE(sign_in_settings_view, phone, has_password, has_two_steps, has_provider,
                    passkeys, has_authenticator, recovery_codes_left, needs_enrolment_link)
 
+/// An imported hash has other costs than the one that stands in for an unknown address. The time of
+/// a refusal must not reveal that, so it exceeds that of the usual hashes, such as bcrypt's
+/// cost 12.
+constexpr milliseconds login_refusal_time_min{500};
+
 handler_result login(request_context& context, const login_body& body) {
+  const auto started = std::chrono::steady_clock::now();
   auto& passwords = *context.services().passwords;
   const auto email = email_claim::normalize_email(body.email.value);
   result<user::credentials> account = user::credentials{};
@@ -112,8 +121,12 @@ handler_result login(request_context& context, const login_body& body) {
     if (!limit.allowed) co_return rate_limited_problem(limit);
   }
   CO_TRY(matches, co_await passwords.matches(body.password.value, account->password_hash));
-  if (!matches)
+  if (!matches) {
+    boost::asio::steady_timer earliest_response{context.loop.executor};
+    earliest_response.expires_at(started + login_refusal_time_min);
+    co_await earliest_response.async_wait(boost::asio::use_awaitable_t<loop_executor>{});
     co_return problem{code::unauthenticated, "The e-mail address or the password is wrong."};
+  }
   const user::sign_in_evidence evidence{.epoch = account->sign_in.epoch};
   if (passwords.is_outdated(account->password_hash)) {
     CO_TRY(hash, co_await passwords.hash(body.password.value));

@@ -1,6 +1,7 @@
 """Imported password hashes that cost more than the node's own."""
 
 import json
+import time
 from concurrent.futures import ThreadPoolExecutor, as_completed
 
 import pytest
@@ -28,6 +29,15 @@ def test_guesses_at_a_costly_hash_leave_other_sign_ins_alone(start_node, tmp_pat
         assert next(guesses).result() == 503  # the other guess fills the queue
         assert sign_in(local.email) == 200
         assert next(guesses).result() == 401
+
+
+def test_a_refused_sign_in_takes_half_a_second_whatever_the_hash(start_node, tmp_path):
+    node = start_node()
+    imported(node, tmp_path, [person("old", password_hash=BCRYPT_14.replace("$14$", "$04$"))])
+    for email in "old@example.org", "nobody@example.org", Market(node.http).person().email:
+        started = time.monotonic()
+        Client(node.http).post("/v1/auth/login", {"email": email, "password": "guess"}).expect(401)
+        assert time.monotonic() - started >= 0.5, email
 
 
 @pytest.mark.parametrize(("options", "costs", "is_accepted"), [
