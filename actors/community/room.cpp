@@ -409,7 +409,7 @@ bool may_send_room_command(const state& s, const context& ctx) {
 RESALEHUB_SENDERS(sent<open, post, mark_read, change_message, mute, archive>{sent_by::person},
                   sent<set_block>{sent_by::entity<room_list::room_list_id> | sent_by::person},
                   sent<standing_notice>{sent_by::entity<room_list::room_list_id>},
-                  sent<link_deal>{sent_by::entity<offer_id> | sent_by::gateway},
+                  sent<link_deal>{sent_by::entity<offer_id, order_id> | sent_by::gateway},
                   sent<moderation::verdict>{sent_by::entity<moderation::case_id>},
                   sent<adopt, adopt_message>{sent_by::operator_},
                   sent<report, erase_person>{sent_by::self})
