@@ -116,7 +116,7 @@ def test_a_flood_of_logins_does_not_delay_other_routes(start_node, figure):
         body = {"email": person.email, "password": "guess"}
         Client(node.http).post("/v1/auth/login", body).expect(401)
 
-    one_login = seconds_of(guess)
+    one_login = seconds_of(person.log_in)
     quiet, flooded = [seconds_of(person.me) for _ in range(20_000 if IS_FULL_SIZE else 200)], []
     with ThreadPoolExecutor(60) as pool:
         logins = [pool.submit(guess) for _ in range(200 if IS_FULL_SIZE else 12)]
