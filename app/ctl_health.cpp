@@ -30,13 +30,17 @@ std::string format_round_trips(const node_health& node) {
   return text.empty() ? "none" : text;
 }
 
-/// Warns if another node stores no changes, so that the market may need this one.
+/// Warns if another node with replicas stores no changes, so that the market may need this one.
 void warn_before_stop(admin_client& cluster, const std::string& name) {
   const auto nodes = cluster.health();
   if (!nodes) return;
   const std::set<std::string> tolerable{"well", "unknown", "recovering", "maintenance", "indexing"};
+  std::set<std::string> ignored{name};
+  if (const auto listed = cluster.nodes())
+    for (const auto& one : listed->value)
+      if (one.replicas == 0) ignored.insert(one.node);
   for (const auto& one : nodes->value)
-    if (one.node != name && !tolerable.contains(one.state))
+    if (!ignored.contains(one.node) && !tolerable.contains(one.state))
       print_error("Do not stop " + name + " yet: the market may need it, because " + one.node +
                   " is not well (" + one.sentence.value_or(one.state) + ").");
 }

@@ -132,6 +132,7 @@ void link_loop::set_peers(std::vector<peer> peers) {
     if (who.node == 0 || who.node == identity_.node) continue;
     auto known = peers_.extract(who.node);
     peer_link one = known.empty() ? peer_link{} : std::move(known.mapped());
+    one.who.holds_replicas = who.holds_replicas;  // no reason to connect again
     if (one.who != who) {
       const bool has_followed = one.who.name == who.name && one.announced_address == who.address;
       if (one.established && !has_followed) disconnect(one, link_fault::unwanted);
@@ -462,7 +463,14 @@ link_task<result<std::string>> link_loop::request_join_from(std::string address,
 /// The controller records new addresses, but it needs a majority. Until there is one, the nodes
 /// tell each other their addresses in their hellos.
 void link_loop::search_peers_without_majority(std::int64_t now) {
-  const bool has_majority = 2 * (metrics_.connected + 1) > peers_.size() + 1;
+  std::size_t counted = 1;
+  std::size_t reached = 1;
+  for (const auto& [node, one] : peers_) {
+    if (!one.who.holds_replicas) continue;
+    ++counted;
+    if (one.established) ++reached;
+  }
+  const bool has_majority = 2 * reached > counted;
   if (has_majority) searches_ = 0;
   if (!has_majority && search_at_us_ != 0 && now < search_at_us_) return;
   const bool is_due = !has_majority && search_at_us_ != 0;
@@ -472,7 +480,7 @@ void link_loop::search_peers_without_majority(std::int64_t now) {
   if (searches_++ % searches_per_log_line != 0) return;
   std::string missing, tried;
   for (const auto& [node, one] : peers_)
-    if (!one.established)
+    if (!one.established && one.who.holds_replicas)
       missing += (missing.empty() ? "" : ", ") + one.who.name + " at " + one.who.address;
   for (const auto& address : options_.search_addresses)
     tried += (tried.empty() ? "" : ", ") + address;

@@ -16,8 +16,9 @@ namespace resalehub {
 
 struct peer {
   node_number node;
-  std::string name;     ///< the node name in its certificate
-  std::string address;  ///< host:port where it accepts connections of other nodes
+  std::string name;            ///< the node name in its certificate
+  std::string address;         ///< host:port where it accepts connections of other nodes
+  bool holds_replicas = true;  ///< only such nodes count for a majority
   friend bool operator==(const peer&, const peer&) = default;
 };
 

@@ -1,5 +1,7 @@
 #include "cluster/network/node_messages.hpp"
 
+#include <algorithm>
+
 #include "base/encoding/message_pack.hpp"
 
 namespace resalehub {
@@ -61,12 +63,26 @@ std::optional<node_message> decode_node_message(std::string_view bytes) {
   return message;
 }
 
+bool holds_replicas(const roster& known, node_number node) {
+  return !known.without_replicas || std::ranges::count(*known.without_replicas, node) == 0;
+}
+
 std::vector<peer> peers_of(const roster& known, node_number self) {
   std::vector<peer> peers;
   for (const auto& node : known.nodes)
     if (node.node != self && node.standing != "removed")
-      peers.push_back({.node = node.node, .name = node.name, .address = node.address});
+      peers.push_back({.node = node.node,
+                       .name = node.name,
+                       .address = node.address,
+                       .holds_replicas = holds_replicas(known, node.node)});
   return peers;
+}
+
+clock_voters clock_voters_of(const roster& known, node_number self) {
+  clock_voters voters{.includes_self = holds_replicas(known, self)};
+  for (const auto& one : peers_of(known, self))
+    if (one.holds_replicas) voters.peers.insert(one.node);
+  return voters;
 }
 
 }  // namespace resalehub

@@ -321,15 +321,20 @@ struct roster {
   std::optional<bool> automatic_partitions = {};  ///< overrules that of the `market_record`
   std::vector<outage> outages = {};
   std::vector<node_number> in_maintenance = {};
+  /// Gateways, nodes that have just joined, and nodes whose replicas have moved away. They count
+  /// for no majority. Not set if there is none, and before the gate: all nodes then count.
+  since_format<10, std::vector<node_number>> without_replicas = {};
   static constexpr std::string_view packed_only_if_set[] = {"in_maintenance"};
 };
 
 RESALEHUB_DESCRIBE(known_node, node, name, region, address, http, admin, standing)
 RESALEHUB_DESCRIBE(roster, version, nodes, format, map, restore, automatic_partitions, outages,
-                   in_maintenance)
+                   in_maintenance, without_replicas)
 
+bool holds_replicas(const roster& known, node_number node);
 /// Returns the nodes that `self` connects to: all but itself and removed ones.
 std::vector<peer> peers_of(const roster& known, node_number self);
+clock_voters clock_voters_of(const roster& known, node_number self);
 
 // -- encoding -------------------------------------------------------------------------------------
 

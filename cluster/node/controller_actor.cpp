@@ -75,6 +75,18 @@ bool is_data_node(const controller::node_summary& node) {
          node.profile.role != controller::node_role::gateway;
 }
 
+/// Returns no node while the nodes of the previous version would count in another way, or no
+/// members are recorded yet.
+std::vector<node_number> find_nodes_without_replicas(const controller::view& record) {
+  std::vector<node_number> found;
+  if (!has_format<10>(record.format) || record.partitions.empty()) return found;
+  for (const auto& node : record.nodes)
+    if (node.standing != node_standing::removed &&
+        !controller::has_replica_on(record.partitions, node.number))
+      found.push_back(node.number);
+  return found;
+}
+
 /// Emptied partitions have no work, so they are balanced by themselves. Otherwise a node could get
 /// them in place of its share of the others.
 std::vector<placement::action> plan_placement(placement::cluster_view cluster,
@@ -311,6 +323,8 @@ void controller_actor::publish_roster(const controller::view& record) {
   current.outages = record.outages;
   if (record.in_maintenance) current.in_maintenance = *record.in_maintenance;
   current.automatic_partitions = record.resizing.automatic;
+  auto without_replicas = find_nodes_without_replicas(record);
+  if (!without_replicas.empty()) current.without_replicas = without_replicas;
   for (const auto& node : record.nodes)
     current.nodes.push_back({.node = node.number,
                              .name = node.name,
@@ -323,10 +337,12 @@ void controller_actor::publish_roster(const controller::view& record) {
   if (current.nodes == published_nodes_ && current.format == node_.cluster_format &&
       current.restore == known->restore && current.outages == operations_of(node_.host)->outages &&
       current.in_maintenance == published_maintenance_ &&
+      without_replicas == published_without_replicas_ &&
       has_automatic_resizing(record) == known->market.automatic_partitions)
     return;
   published_nodes_ = current.nodes;
   published_maintenance_ = current.in_maintenance;
+  published_without_replicas_ = std::move(without_replicas);
   caf::anon_send(node_.peer_router, std::move(current));
 }
 

@@ -85,6 +85,7 @@ class controller_actor : public caf::event_based_actor {
   int leaders_known_at_tick_ = 0;   ///< until then, the reports may lack a change of leaders
   std::vector<known_node> published_nodes_;
   std::vector<node_number> published_maintenance_;
+  std::vector<node_number> published_without_replicas_;
   placement::load_meter leader_load_;  ///< since the last step of placement
   placement::load_meter load_;         ///< for splits and merges
   /// The version of the map and the number of workers that `load_` describes.

@@ -53,8 +53,8 @@ void refuse(const scan& request, problem why) {
 node_context::node_context(const node_actors_options& given_options,
                            const node_actors_ports& given_ports, entity_router& entities)
     : options(given_options),
-      clock(*given_ports.clock, options.clocks,
-            peers_of(given_ports.known, options.self).size() + 1, counters.all),
+      clock(*given_ports.clock, options.clocks, clock_voters_of(given_ports.known, options.self),
+            counters.all),
       ports(with_clock(given_ports, clock)),
       sender(*ports.node_links, counters),
       account_events(entities),

@@ -278,7 +278,7 @@ void peer_router_actor::update_roster(roster newer) {
   for (const auto& one : roster_.nodes)
     if (one.node == node_.options.self)
       node_.active.store(one.standing == "active", std::memory_order_relaxed);
-  node_.clock.set_node_count(peers_of(roster_, node_.options.self).size() + 1);
+  node_.clock.set_voters(clock_voters_of(roster_, node_.options.self));
   health_.on_roster(roster_);
   node_.publish_operations(roster_);
   node_.publish_view(roster_, connected_);

@@ -223,7 +223,8 @@ decision_result on(const state& s, const set_maintenance& c) {
   };
   if (is_resting(c.node) == c.is_on) return decision_with_empty_reply({});
   const auto could_lead = [&](const node& one) {
-    return one.number != c.node && accepts_replicas(one) && !is_resting(one.number);
+    return one.number != c.node && accepts_replicas(one) && !is_resting(one.number) &&
+           has_replica_on(s.partitions, one.number);
   };
   if (c.is_on && std::ranges::none_of(s.nodes, could_lead))
     return problem{code::invalid_transition, "no other node could lead the partitions"};
@@ -458,6 +459,16 @@ decision_result on(const state& s, const record_map& c) {
 }
 
 }  // namespace
+
+bool has_replica_on(const std::vector<partition_members>& partitions, node_number number) {
+  const auto is_there = [&](const std::vector<member_number>& members) {
+    return std::ranges::count(members, number, node_of) > 0;
+  };
+  return std::ranges::any_of(partitions, [&](const partition_members& one) {
+    return is_there(one.members.voters) || is_there(one.members.learners) ||
+           is_there(one.members.outgoing);
+  });
+}
 
 senders senders_of(const state&, const command& c) {
   if (is_one_of<join, announce, record_members, record_map, record_resizing, resize,

@@ -72,6 +72,9 @@ struct partition_members {
 };
 RESALEHUB_DESCRIBE(partition_members, partition, members, index)
 
+/// Returns true if a partition has a voter or a learner on this node.
+bool has_replica_on(const std::vector<partition_members>& partitions, node_number number);
+
 struct state {
   std::uint32_t partitions_count = 0;  ///< initial partitions; 0 until the first node joins
   node_number next_number = 1;
@@ -203,7 +206,7 @@ struct record_outages {
 };
 RESALEHUB_DESCRIBE(record_outages, version, outages)
 /// Sent by an operator, so that a node leads nothing but keeps its replicas, or to undo that. The
-/// reply is empty. Refused if no other node could lead.
+/// reply is empty. Refused if no other node with replicas could lead.
 struct set_maintenance {
   static constexpr std::uint32_t since_format = 9;
   node_number node = 0;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <utility>
 #include <vector>
 
 #include "base/bug.hpp"
@@ -29,11 +30,11 @@ void log_jump(milliseconds by) {
 
 }  // namespace
 
-clock_guard::clock_guard(const clock_port& system, clock_limits limits, std::size_t nodes,
+clock_guard::clock_guard(const clock_port& system, clock_limits limits, clock_voters voters,
                          metric_list& metrics)
     : system_(system),
       limits_(limits),
-      nodes_(nodes),
+      voters_(std::move(voters)),
       agreed_base_(read_system_base()),
       wrong_gauge_(metrics, "resalehub_clock_wrong",
                    "1 while the clock of this node is far from those of the other nodes.",
@@ -58,9 +59,9 @@ clock_guard::possible_times clock_guard::read_times() const {
   const auto agreed = agreed_base_.load();
   const auto trusted = are_close(own, agreed) ? own : agreed;
   const auto held = held_base_.load();
-  // A single node is its own majority, so the next `update` will follow its jump.
+  // A single voter is its own majority, so the next `update` will follow its jump.
   const auto [low, high] =
-      std::minmax({trusted, nodes_ == 1 ? own : trusted, held == no_base ? trusted : held});
+      std::minmax({trusted, is_only_voter_ ? own : trusted, held == no_base ? trusted : held});
   return {.earliest = {low + steady_ms}, .latest = {high + steady_ms}};
 }
 
@@ -123,9 +124,14 @@ milliseconds clock_guard::resume(const clock_record& stored) {
 
 // -- comparing ------------------------------------------------------------------------------------
 
-void clock_guard::set_node_count(std::size_t nodes) {
-  nodes_ = nodes;
+void clock_guard::set_voters(clock_voters voters) {
+  voters_ = std::move(voters);
+  is_only_voter_ = voters_.is_only_self();
   update();
+}
+
+bool clock_guard::has_vote(std::uint32_t peer) const {
+  return peer == departed_peer || voters_.peers.contains(peer);
 }
 
 void clock_guard::on_connected(std::uint32_t peer) {
@@ -135,8 +141,10 @@ void clock_guard::on_connected(std::uint32_t peer) {
 
 void clock_guard::on_disconnected(std::uint32_t peer) {
   const auto gone = peers_.extract(peer);
-  const auto has_reading = [](const auto& entry) { return entry.second.base != no_base; };
-  if (!is_confirmed_ && gone && gone.mapped().base != no_base &&
+  const auto has_reading = [this](const auto& entry) {
+    return has_vote(entry.first) && entry.second.base != no_base;
+  };
+  if (!is_confirmed_ && gone && has_vote(peer) && gone.mapped().base != no_base &&
       std::ranges::none_of(peers_, has_reading))
     peers_[departed_peer] = gone.mapped();
   update();
@@ -144,7 +152,7 @@ void clock_guard::on_disconnected(std::uint32_t peer) {
 
 void clock_guard::on_reading(std::uint32_t peer, const std::optional<clock_reading>& reading) {
   if (!reading) return on_disconnected(peer);
-  peers_.erase(departed_peer);
+  if (has_vote(peer)) peers_.erase(departed_peer);
   peers_[peer] = {.base = reading->wall.unix_ms - monotonic_us() / 1000,
                   .has_jumped = reading->has_jumped};
   update();
@@ -170,16 +178,21 @@ void clock_guard::update() {
   else if (had_fault) log_event(log_level::info, "clock_agrees");
 }
 
-/// Returns a base to which the clocks of most nodes are close, if possible this node's own.
+/// Returns a base to which the clocks of most voters are close, if possible this node's own.
 std::optional<std::int64_t> clock_guard::find_majority(std::int64_t own) const {
-  std::vector bases{own};
+  std::vector<std::int64_t> bases;
+  if (voters_.includes_self) bases.push_back(own);
   for (const auto& [number, peer] : peers_)
-    if (peer.base != no_base) bases.push_back(peer.base);
-  for (const auto candidate : bases) {
-    const auto votes =
-        std::ranges::count_if(bases, [&](std::int64_t one) { return are_close(one, candidate); });
-    if (2 * static_cast<std::size_t>(votes) > nodes_) return candidate;
-  }
+    if (has_vote(number) && peer.base != no_base) bases.push_back(peer.base);
+  const auto count_votes = [&](std::int64_t candidate) {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(bases, [&](std::int64_t one) { return are_close(one, candidate); }));
+  };
+  // A node without a vote breaks a tie for itself. Otherwise no new node could become the third
+  // voter while one of two clocks is wrong.
+  if (2 * count_votes(own) + (voters_.includes_self ? 0 : 1) > voters_.size()) return own;
+  for (const auto candidate : bases)
+    if (2 * count_votes(candidate) > voters_.size()) return candidate;
   return std::nullopt;
 }
 
@@ -219,6 +232,7 @@ clock_state clock_guard::compare_with_peers(std::int64_t own) const {
   if (is_confirmed_) return are_close(own, agreed_base_) ? clock_state::right : clock_state::wrong;
   auto state = clock_state::right;
   for (const auto& [number, peer] : peers_) {
+    if (!has_vote(number)) continue;
     if (peer.base == no_base) state = clock_state::comparing;
     else if (!are_close(peer.base, own)) return clock_state::disputed;
   }

@@ -1,6 +1,6 @@
 #pragma once
 /// The clock by which a node decides. It is the system's clock while that agrees with the clocks of
-/// a majority of the nodes. Otherwise it continues, by the monotonic clock, from the last time on
+/// a majority of the voters. Otherwise it continues, by the monotonic clock, from the last time on
 /// which a majority agreed, so a jump has no effect even before the next `update`.
 ///
 /// If the majority itself jumps, as the clock of a single node does, nobody knows which time is
@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "base/described.hpp"
@@ -42,13 +43,22 @@ struct clock_reading {
 };
 RESALEHUB_DESCRIBE(clock_reading, wall, has_jumped)
 
+/// The nodes whose clocks count for a majority: those that hold replicas.
+struct clock_voters {
+  std::set<std::uint32_t> peers = {};
+  bool includes_self = true;
+
+  std::size_t size() const { return peers.size() + (includes_self ? 1 : 0); }
+  bool is_only_self() const { return includes_self && peers.empty(); }
+};
+
 enum class clock_state : std::uint8_t {
   right,
   /// The system's clock differs from the agreed time. The node may decide, but fires no timers.
   wrong,
-  /// No majority has agreed since the start, and a connected node has not sent its time yet.
+  /// No majority has agreed since the start, and a connected voter has not sent its time yet.
   comparing,
-  /// No majority has agreed since the start, and a connected node has another time.
+  /// No majority has agreed since the start, and a connected voter has another time.
   disputed,
 };
 
@@ -58,8 +68,7 @@ constexpr bool knows_the_time(clock_state state) {
 
 class clock_guard final : public clock_port {
  public:
-  /// `nodes` counts all nodes of the cluster, also this one.
-  clock_guard(const clock_port& system, clock_limits limits, std::size_t nodes,
+  clock_guard(const clock_port& system, clock_limits limits, clock_voters voters,
               metric_list& metrics);
 
   instant now() const override;
@@ -79,7 +88,7 @@ class clock_guard final : public clock_port {
   clock_record make_record();
   /// Returns true during a hold in which the clock is earlier than times that the node has stored.
   bool is_behind_data() const { return is_behind_data_; }
-  void set_node_count(std::size_t nodes);
+  void set_voters(clock_voters voters);
   void on_connected(std::uint32_t peer);
   void on_disconnected(std::uint32_t peer);
   /// A peer of a version that sends no readings has no vote.
@@ -104,6 +113,7 @@ class clock_guard final : public clock_port {
   possible_times read_times() const;
   std::int64_t read_system_base() const;
   bool are_close(std::int64_t one, std::int64_t other) const;
+  bool has_vote(std::uint32_t peer) const;
   std::optional<std::int64_t> find_majority(std::int64_t own) const;
   void follow_majority(std::int64_t majority, std::int64_t own);
   void end_hold_if_settled();
@@ -111,7 +121,8 @@ class clock_guard final : public clock_port {
 
   const clock_port& system_;
   const clock_limits limits_;
-  std::atomic<std::size_t> nodes_;
+  clock_voters voters_;
+  std::atomic<bool> is_only_voter_{voters_.is_only_self()};  ///< for readers on other threads
   std::atomic<std::int64_t> agreed_base_;
   std::atomic<std::int64_t> held_base_{no_base};  ///< the agreed base before the majority jumped
   std::atomic<clock_state> state_{clock_state::right};

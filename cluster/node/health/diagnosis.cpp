@@ -1,6 +1,7 @@
 #include "cluster/node/health/diagnosis.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "base/bug.hpp"
@@ -20,12 +21,14 @@ std::string ms_text(std::int64_t duration_us) {
   return std::to_string(std::max<std::int64_t>(duration_us / 1000, 1)) + " ms";
 }
 
-/// Of two middle values, returns the higher one. Returns nothing if no peer has a value.
+/// Of two middle values, returns the higher one. Returns nothing if no peer has a value. A node
+/// without replicas has other work, so it is no measure.
 template <class Read>
 std::optional<std::int64_t> median_of_peers(const cluster_health& health, Read read) {
   std::vector<std::int64_t> values;
   for (const auto& [node, vitals] : health.nodes)
-    if (const std::optional<std::int64_t> value = read(vitals); value && node != health.self)
+    if (const std::optional<std::int64_t> value = read(vitals);
+        value && node != health.self && health.holds_replicas(node))
       values.push_back(*value);
   if (values.empty()) return std::nullopt;
   std::ranges::sort(values);
@@ -58,6 +61,17 @@ std::ptrdiff_t count_poor_links(const cluster_health& health, const node_vitals&
   });
 }
 
+/// Returns true if the node holds no replicas, and has poor links to most nodes that do. However
+/// many such nodes there are, they must not make those with the replicas look sick.
+bool is_badly_attached(const cluster_health& health, const node_vitals& of,
+                       std::int64_t typical_us) {
+  return !health.holds_replicas(of.node) && health.is_majority([&](node_number other) {
+    const auto found = health.nodes.find(other);
+    return found != health.nodes.end() &&
+           grade(of, found->second, typical_us, true) != ailment::none;
+  });
+}
+
 std::string list_names(const cluster_health& health, const std::vector<node_number>& nodes) {
   std::string text;
   for (const auto node : nodes) text.append(text.empty() ? "" : ", ").append(health.names.at(node));
@@ -75,21 +89,22 @@ std::string describe_links(const cluster_health& health, ailment cause,
          ms_text(typical_trip_us(health));
 }
 
+}  // namespace
+
 /// Without a majority, this node may have no vitals of those that it misses.
 symptom diagnose_isolation(const cluster_health& health) {
   std::vector<node_number> lost;
   bool is_failing = true;
   for (const auto& link : health.own().links) {
-    if (link.is_up) continue;
+    if (link.is_up || !health.holds_replicas(link.peer)) continue;
     lost.push_back(link.peer);
     is_failing = is_failing && link.breaks >= failing_breaks;
   }
-  if (health.is_majority(health.names.size() - lost.size())) return {};
+  if (lost.empty() || health.is_majority([&](node_number node) { return !health.has_lost(node); }))
+    return {};
   const auto cause = is_failing ? ailment::failing_link : ailment::missing_link;
   return {.cause = cause, .sentence = describe_links(health, cause, lost)};
 }
-
-}  // namespace
 
 symptom diagnose_machine(const cluster_health& health, const own_delays& delays) {
   const auto& name = health.names.at(health.self);
@@ -120,13 +135,16 @@ symptom diagnose_links(const cluster_health& health) {
   const auto& own = health.own();
   const auto typical_us = typical_trip_us(health);
   std::map<ailment, std::vector<node_number>> peers_by_grade;
-  bool is_own_fault = false;
+  const bool is_outlier = is_badly_attached(health, own, typical_us);
+  bool is_own_fault = is_outlier;
   for (const auto& [node, other] : health.nodes) {
     const auto found = grade_link(own, other, typical_us);
     if (found == ailment::none) continue;
     const auto own_links = count_poor_links(health, own, typical_us);
     const auto other_links = count_poor_links(health, other, typical_us);
-    if (std::pair{other.is_suspect, other_links} > std::pair{own.is_suspect, own_links}) continue;
+    if (std::tuple{is_badly_attached(health, other, typical_us), other.is_suspect, other_links} >
+        std::tuple{is_outlier, own.is_suspect, own_links})
+      continue;
     peers_by_grade[found].push_back(node);
     is_own_fault = is_own_fault || own_links > std::max<std::ptrdiff_t>(other_links, 1);
   }
@@ -138,12 +156,13 @@ symptom diagnose_links(const cluster_health& health) {
 }
 
 std::int64_t typical_trip_us(const cluster_health& health) {
-  const auto peers_needed = std::max<std::size_t>(health.names.size() / 2, 1);
+  const auto peers_needed = std::max<std::size_t>(health.count_replica_holders() / 2, 1);
   std::vector<std::int64_t> distances;
   for (const auto& [node, vitals] : health.nodes) {
+    if (!health.holds_replicas(node)) continue;
     std::vector<std::int64_t> trips;
     for (const auto& link : vitals.links)
-      if (link.trip_us > 0) trips.push_back(link.trip_us);
+      if (link.trip_us > 0 && health.holds_replicas(link.peer)) trips.push_back(link.trip_us);
     std::ranges::sort(trips);
     if (trips.size() >= peers_needed) distances.push_back(trips[peers_needed - 1]);
   }
@@ -159,20 +178,24 @@ bool should_turn_clients_away(const cluster_health& health) {
   const auto& own = health.own();
   if (own.cause < ailment::slow_link || own.cause > ailment::missing_link) return false;
   const auto typical_us = typical_trip_us(health);
-  // A sick node may lack the vitals of well ones. A node that misses links may be the last to run.
-  const auto unknown = health.names.size() - health.nodes.size();
-  std::size_t able = own.cause == ailment::missing_link ? 0 : unknown;
-  std::size_t badly_linked = 0;
-  bool is_slowed = !concerns_links(own.cause);
-  for (const auto& [node, other] : health.nodes) {
-    if (node == health.self) continue;
+  const auto is_able = [&](node_number node) {
+    const auto found = health.nodes.find(node);
+    // A sick node may lack the vitals of well ones. One that misses links may be the last to run.
+    if (found == health.nodes.end()) return own.cause != ailment::missing_link;
+    const auto& other = found->second;
     const bool may_lead = harm_of(other.cause) <= harm_of(ailment::maintenance);
-    const bool is_link_bad = grade_link(own, other, typical_us) != ailment::none;
-    able += may_lead || (concerns_links(other.cause) && !other.is_suspect);
-    badly_linked += is_link_bad;
-    is_slowed = is_slowed || (other.cause == ailment::none && is_link_bad);
-  }
-  return (is_slowed || health.is_majority(badly_linked)) && health.is_majority(able);
+    return node != health.self && (may_lead || (concerns_links(other.cause) && !other.is_suspect));
+  };
+  const auto is_badly_linked = [&](node_number node) {
+    const auto found = health.nodes.find(node);
+    return found != health.nodes.end() &&
+           grade_link(own, found->second, typical_us) != ailment::none;
+  };
+  bool is_slowed = !concerns_links(own.cause) || health.is_majority(is_badly_linked);
+  for (const auto& [node, other] : health.nodes)
+    if (other.cause == ailment::none && health.holds_replicas(node) && is_badly_linked(node))
+      is_slowed = true;
+  return is_slowed && health.is_majority(is_able);
 }
 
 }  // namespace resalehub

@@ -4,6 +4,7 @@
 /// nearly the same vitals, so they agree on who is to blame for a link. Pure functions, which
 /// `health_watch` and the admin API call.
 
+#include <set>
 #include <string>
 
 #include "base/time.hpp"
@@ -17,6 +18,7 @@ struct cluster_health {
   std::map<node_number, std::string> names = {};  ///< of all nodes that were not removed
   /// Of this node, of its connected peers, and of the nodes that only those peers reach.
   vitals_by_node nodes = {};
+  std::set<node_number> without_replicas = {};  ///< some of `names`; they count for no majority
 
   const node_vitals& own() const { return nodes.at(self); }
   /// A node whose vitals have not arrived counts as well.
@@ -28,7 +30,16 @@ struct cluster_health {
     const auto* link = own().link_to(peer);
     return link != nullptr && !link->is_up;
   }
-  bool is_majority(std::size_t count) const { return 2 * count > names.size(); }
+  bool holds_replicas(node_number node) const { return !without_replicas.contains(node); }
+  std::size_t count_replica_holders() const { return names.size() - without_replicas.size(); }
+  /// Returns true if `matches(node)` is true for most of the nodes that hold replicas.
+  template <class Matches>
+  bool is_majority(Matches matches) const {
+    std::size_t count = 0;
+    for (const auto& [node, name] : names)
+      if (holds_replicas(node) && matches(node)) ++count;
+    return 2 * count > count_replica_holders();
+  }
 };
 
 /// The measurements that count against the node itself.
@@ -50,6 +61,8 @@ inline constexpr std::int64_t slow_sync_us_min = 50'000;
 
 /// Returns what is wrong with the disk or the process of `health.self`.
 symptom diagnose_machine(const cluster_health& health, const own_delays& delays);
+/// Returns a symptom if it does not reach most of the nodes that hold replicas.
+symptom diagnose_isolation(const cluster_health& health);
 /// Returns what is wrong with its links, unless the peers are to blame. If both ends of a bad link
 /// are equally suspect, both get the symptom: the other nodes then lead, and both can reach them.
 symptom diagnose_links(const cluster_health& health);

@@ -53,6 +53,9 @@ void health_watch::on_roster(const roster& known) {
     kept[one.node].is_in_other_region = one.region != node_.options.join_request.region;
   }
   peers_ = std::move(kept);
+  health_.without_replicas.clear();
+  for (const auto& [node, name] : health_.names)
+    if (!holds_replicas(known, node)) health_.without_replicas.insert(node);
   std::erase_if(health_.nodes, [&](const auto& one) { return !health_.names.contains(one.first); });
   is_in_maintenance_ = std::ranges::count(known.in_maintenance, health_.self) > 0;
   has_news_ = true;
@@ -193,10 +196,16 @@ void health_watch::judge(const symptom& local) {
   auto found = diagnose_machine(
       health_,
       {.sync_us = syncs_.at_least(), .late_us = timer_delays_.at_least(), .write_wait = wait});
-  if (found.cause == ailment::none && now >= links_count_from_) found = diagnose_links(health_);
-  const auto suspects =
-      std::ranges::count_if(health_.nodes, [](const auto& one) { return one.second.is_suspect; });
-  if (found.cause == ailment::none && health_.is_majority(suspects)) probation_.forgive_links();
+  if (now >= links_count_from_) {
+    // A slow node without a majority must not look better than its fast peers without one.
+    auto of_links =
+        found.cause == ailment::none ? diagnose_links(health_) : diagnose_isolation(health_);
+    if (of_links.cause > found.cause) found = std::move(of_links);
+  }
+  const auto is_suspect = [this](node_number node) {
+    return health_.nodes.contains(node) && health_.nodes.at(node).is_suspect;
+  };
+  if (found.cause == ailment::none && health_.is_majority(is_suspect)) probation_.forgive_links();
   auto state = probation_.update(found, now);
   const auto& name = node_.options.join_request.name;
   if (state.cause == ailment::recovering) state.sentence.insert(0, name + " ");
