@@ -259,6 +259,12 @@ struct format_report {
   bool delay_passed = false;                     ///< it has run for `cluster.format_delay_ms`
 };
 using format_reports = std::map<node_number, format_report>;
+struct disk_report {
+  /// The free bytes beyond twice `storage.free_min_bytes`. The margin keeps a node that has been
+  /// relieved from getting its replicas back until it is full again.
+  std::uint64_t room_bytes = 0;
+  std::uint64_t state_bytes = 0;  ///< the table files of all its replicas
+};
 /// Sent regularly by every node to the leader of partition 0, where the controller runs.
 struct node_report {
   std::vector<group_report> leads;
@@ -267,6 +273,7 @@ struct node_report {
   format_report format = {};
   std::uint32_t workers = 1;  ///< the threads that run its actors
   ailment cause = ailment::none;
+  since_format<10, disk_report> disk = {};
 };
 
 /// Slows down the disk of the receiver, or cuts one of its links (injected_faults.hpp).

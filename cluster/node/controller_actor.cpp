@@ -57,7 +57,8 @@ placement::group_view group_view_of(const group_report& report) {
                               .leader = report.leader,
                               .index = report.index,
                               .progress = {},
-                              .load = 0};
+                              .load = 0,
+                              .bytes = report.bytes.value_or(0)};
   std::set<member_number> others;
   for (const auto* list :
        {&report.members.voters, &report.members.learners, &report.members.outgoing})
@@ -162,8 +163,14 @@ caf::behavior controller_actor::make_behavior() {
               leader_load_.add(group.partition, group.load);
               if (measured_) load_.add(group.partition, group.load);
             }
-            reports_[peer.node] = {std::move(peer.report), now_us()};
+            const auto last = reports_.find(peer.node);
+            auto had_space_at_us = now_us();
+            if (peer.report.cause == ailment::little_space)
+              had_space_at_us =
+                  last != reports_.end() ? last->second.had_space_at_us : runs_since_us_;
+            reports_[peer.node] = {std::move(peer.report), now_us(), had_space_at_us};
           },
+          [this](const disk_report& now) { disk_ = now; },
           [](finished_read& read) { read.deliver(); },
           [this](std::vector<response_envelope>& answers) {
             for (const auto& answer : answers) on_controller_response(answer);
@@ -197,6 +204,7 @@ void controller_actor::send_node_report() {
   own_report_.cause = node_.own_ailment;
   own_report_.format = node_.own_format_report();
   own_report_.workers = node_.options.workers;
+  if (disk_ && has_format<10>(node_.cluster_format)) own_report_.disk = *disk_;
   for (auto& group : own_report_.leads) group.bytes = sizes_.bytes_of(group.partition);
   if (node_.cluster_format < own_report_.format.program)  // see format_gate.hpp
     caf::anon_send(node_.peer_router, message_to_all{own_report_});
@@ -427,6 +435,12 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
          .dead = silent_ms > node_.options.replace_after.count() && !is_in_maintenance,
          .cause = reported ? found->second.report.cause : ailment::none,
          .labels = node.profile.labels});
+    if (!reported) continue;
+    const auto full_ms = (now_us() - found->second.had_space_at_us) / 1000;
+    view.nodes.back().stays_full =
+        full_ms > node_.options.replace_after.count() && !is_in_maintenance;
+    if (const auto& disk = found->second.report.disk)
+      view.nodes.back().room_bytes = disk->room_bytes;
   }
   const auto reports = newest_report_by_partition();
   for (const auto& [partition, group] : reports) view.groups.push_back(group_view_of(*group));
@@ -439,7 +453,9 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
                              .index = recorded.index,
                              .progress = {},
                              .load = 0});
+  const auto mean_bytes = mean_replica_bytes();
   for (auto& group : view.groups) {
+    group.bytes = std::max(group.bytes, mean_bytes);
     group.preferred = node_.preference_of(group.partition);
     if (const auto& rates = leader_load_.rates();
         !rates.empty() && rates.back().contains(group.partition))
@@ -448,6 +464,19 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
     group.is_copying = move && move->source == group.partition && record.map.is_copying();
   }
   return view;
+}
+
+/// Stands in for the size of a partition, which is measured only for automatic splits, and seldom.
+std::uint64_t controller_actor::mean_replica_bytes() const {
+  std::uint64_t bytes = 0;
+  std::uint64_t replicas = 0;
+  for (const auto& [node, received] : reports_) {
+    const auto& report = received.report;
+    if (!report.disk || report.holds.empty()) continue;
+    bytes += report.disk->state_bytes;
+    replicas += report.holds.size();
+  }
+  return replicas > 0 ? bytes / replicas : 0;
 }
 
 /// Reports are up to two rounds old. Moves that were planned on a mixture of old and new ones would

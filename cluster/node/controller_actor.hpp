@@ -23,7 +23,7 @@
 namespace resalehub {
 
 // The actor also receives `leader_hint` for partition 0, `partition_report`,
-// `idleness_change`, `finished_read` and `peer_report_received`.
+// `idleness_change`, `finished_read`, `disk_report` and `peer_report_received`.
 struct controller_tick {};
 /// Sent when this node is about to stop and should not get any leaderships.
 struct node_stopping {};
@@ -38,6 +38,7 @@ class controller_actor : public caf::event_based_actor {
   struct received_report {
     node_report report;
     std::int64_t at_us;
+    std::int64_t had_space_at_us;  ///< the time of the last report without `little_space`
   };
 
   // -- on every node ------------------------------------------------------------------------------
@@ -59,6 +60,7 @@ class controller_actor : public caf::event_based_actor {
   void read_record();
   bool record_members(const controller::view& record);
   placement::cluster_view cluster_view_of(const controller::view& record) const;
+  std::uint64_t mean_replica_bytes() const;
   std::map<keys::partition_number, const group_report*> newest_report_by_partition() const;
   void pace_leadership_moves(std::vector<placement::action>& actions);
   void send_replica_command(const placement::action& action, const group_report& group);
@@ -78,6 +80,7 @@ class controller_actor : public caf::event_based_actor {
   node_report own_report_;  ///< collected from this node's partitions since the last report
   std::map<keys::partition_number, partition_report> cached_reports_;  ///< of idle partitions
   partition_sizes sizes_;
+  std::optional<disk_report> disk_;  ///< of this node
   bool stopping_ = false;
   std::set<std::uint64_t> pending_;  ///< tickets of requests to the controller entity
   std::map<node_number, received_report> reports_;
@@ -97,3 +100,4 @@ class controller_actor : public caf::event_based_actor {
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::controller_tick)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::node_stopping)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::disk_report)

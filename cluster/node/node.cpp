@@ -169,6 +169,7 @@ class real_node final : public node {
   void start_purges_and_file_checks();
   void record_damage(const std::string& sentence) const;
   void update_disk_space_level();
+  void report_disk();
   void on_roster(const roster& known);
   void wait_for_injected_fault() const;
 
@@ -520,8 +521,12 @@ void real_node::start_membership_and_disk_checks() {
     addresses.insert(addresses.end(), options_.join.begin(), options_.join.end());
     membership_checker_->check(std::move(addresses));
   });
-  update_disk_space_level();
-  tickers_.emplace_back("disk space", disk_check_interval, [this] { update_disk_space_level(); });
+  const auto check_disk = [this] {
+    update_disk_space_level();
+    report_disk();
+  };
+  check_disk();
+  tickers_.emplace_back("disk space", disk_check_interval, check_disk);
 }
 
 void real_node::start_purges_and_file_checks() {
@@ -558,6 +563,13 @@ void real_node::update_disk_space_level() {
              {"free_bytes", free},
              {"wanted_bytes", options_.free_bytes_min},
              {"directory", options_.directory}});
+}
+
+void real_node::report_disk() {
+  const std::uint64_t free = free_bytes_;
+  disk_report now{.room_bytes = free - std::min(free, 2 * options_.free_bytes_min)};
+  for (const auto& file : state_->table_files()) now.state_bytes += file.bytes;
+  actors_->report_disk(now);
 }
 
 std::string real_node::describe_outage() const {

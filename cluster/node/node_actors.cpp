@@ -217,6 +217,8 @@ void node_actors::set_disk_space_level(disk_space_level now) {
   for (const auto& partition : context_.partitions) caf::anon_send(partition, partition_flush{});
 }
 
+void node_actors::report_disk(disk_report now) { caf::anon_send(context_.controller, now); }
+
 void node_actors::stop_replaced_cluster(std::string evidence) {
   caf::anon_send(context_.peer_router,
                  message_to_node{.to = context_.options.self,

@@ -77,6 +77,8 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   /// Returns a sentence for the operator that says what keeps this node from serving.
   std::string describe_outage() const;
   void set_disk_space_level(disk_space_level now);
+  /// The controller moves no replica to this node for which the report shows no room.
+  void report_disk(disk_report now);
   void stop_replaced_cluster(std::string evidence);  ///< see `cluster_replaced`
   node_context& shared_context() { return context_; }
   const runtime_metrics& metrics() const { return context_.counters; }

@@ -43,6 +43,7 @@ struct node_usage {
   std::int64_t replicas = 0;  ///< number of replicas after all changes that have begun
   /// Number of groups whose only voter at home is on this node, which must therefore lead them.
   std::int64_t home_voters = 0;
+  std::uint64_t incoming_bytes = 0;  ///< of its learners, also the planned ones
 };
 
 /// A group's members, sorted by what should happen to them.
@@ -82,15 +83,18 @@ class placement_planner {
         ++node_usage_of(member).replicas;
       node_usage_of(group.leader);
       if (const auto voter = only_voter_at_home(group)) ++node_usage_of(voter).home_voters;
-      for (const auto learner : group.members.learners)
+      for (const auto learner : group.members.learners) {
+        node_usage_of(learner).incoming_bytes += group.bytes;
         if (group.leader != 0 && is_on_usable_node(learner) && !group.has_caught_up(learner))
           ++learners_catching_up_;
+      }
     }
   }
 
   std::vector<action> plan_actions() {
     for (const auto& group : view_.groups)
       if (may_change_members(group)) plan_membership_change(group, assess_group(group));
+    for (const auto* group : complete_groups_) relieve_full_node(*group);
     for (const auto* group : complete_groups_) move_misplaced_voter(*group);
     for (const auto* group : complete_groups_) balance_home_voter(*group);
     balance_replicas();
@@ -108,6 +112,27 @@ class placement_planner {
     return actions;
   }
 
+  std::map<node_number, failed_node> list_failed_nodes() const {
+    std::map<node_number, failed_node> found;
+    for (const auto& group : view_.groups)
+      for (const auto voter : group.members.voters) {
+        const auto& node = node_hosting(voter);
+        if (node.standing != node_standing::active || !(node.dead || needs_relief(group, voter)))
+          continue;
+        const auto is_spare = [&](const auto& entry) {
+          const auto& [number, usage] = entry;
+          return usage.node.usable() && !has_member_on_node(group.members.voters, number) &&
+                 (node.dead || has_room(usage, group) ||
+                  has_member_on_node(group.members.learners, number));
+        };
+        auto& failed = found[node.number];
+        failed.is_dead = node.dead;
+        ++failed.voters;
+        failed.has_spare = failed.has_spare || std::ranges::any_of(usage_by_node_, is_spare);
+      }
+    return found;
+  }
+
  private:
   // -- questions ----------------------------------------------------------------------------------
 
@@ -121,6 +146,25 @@ class placement_planner {
     return usage_by_node_.at(node_of(member)).node;
   }
   bool is_on_usable_node(member_number member) const { return node_hosting(member).usable(); }
+
+  /// A new replica needs its size twice for a while: for the snapshot, and for its compaction.
+  static bool has_room(const node_usage& usage, const group_view& group) {
+    const auto& room = usage.node.room_bytes;
+    return !room || *room > 2 * (usage.incoming_bytes + group.bytes);
+  }
+  static bool can_take(const node_usage& usage, const group_view& group) {
+    return usage.node.usable() && has_room(usage, group);
+  }
+
+  /// Returns true if the member should leave its full node. A shortage may pass, so the group waits
+  /// as for a silent node, unless its voters with space are no majority.
+  bool needs_relief(const group_view& group, member_number member) const {
+    const auto is_full = [&](member_number one) { return node_hosting(one).is_full(); };
+    if (!is_full(member)) return false;
+    const auto& voters = group.members.voters;
+    return node_hosting(member).stays_full ||
+           2 * std::ranges::count_if(voters, is_full) >= std::ssize(voters);
+  }
 
   /// Returns true if a majority of `voters` is alive, so that they can commit a change.
   static bool has_active_majority(const group_view& group, const members& voters) {
@@ -260,7 +304,7 @@ class placement_planner {
     const auto cost = [&](const node_usage& one) {
       return std::tuple{
           misplacement(group, concatenate(present, {make_member_number(one.node.number, 0)})),
-          one.replicas, one.node.number};
+          !has_room(one, group), one.replicas, one.node.number};
     };
     for (const auto& [number, usage] : usage_by_node_) {
       if (!usage.node.usable() || has_member_on_node(present, number)) continue;
@@ -283,14 +327,15 @@ class placement_planner {
     return concatenate(voters, first_n_members(s.dead, options_.replication - voters.size()));
   }
 
-  /// Returns the member to remove: the one that leaves the least misplacement, then the most even
-  /// `home_voters`, then the one on the node with the most replicas. The second criterion assumes
-  /// that the last of `all` is the new member.
+  /// Returns the member to remove: one that needs relief, first if it does not respond; then the
+  /// one that leaves the least misplacement, then the most even `home_voters`, then the one on the
+  /// node with the most replicas. `home_voters` assumes that the last of `all` is the new member.
   member_number member_to_remove(const group_view& group, const members& all) {
     const auto cost = [&](member_number one) {
-      return std::tuple{misplacement(group, without_member(all, one)),
-                        -home_balance_gain(group, one, node_of(all.back())),
-                        -node_usage_of(one).replicas};
+      const bool may_stay = !needs_relief(group, one);
+      return std::tuple{
+          may_stay, may_stay || group.is_active(one), misplacement(group, without_member(all, one)),
+          -home_balance_gain(group, one, node_of(all.back())), -node_usage_of(one).replicas};
     };
     return *std::min_element(all.begin(), all.end(),
                              [&](member_number a, member_number b) { return cost(a) < cost(b); });
@@ -307,7 +352,7 @@ class placement_planner {
     record_move(group, out, node_of(newcomer));
     const bool all_here = std::all_of(s.keep.begin(), s.keep.end(),
                                       [&](member_number voter) { return group.is_active(voter); });
-    if (all_here && group.has_caught_up(newcomer))
+    if ((all_here || needs_relief(group, out)) && group.has_caught_up(newcomer))
       propose_members(group, concatenate(without_member(s.keep, out), {newcomer}), {});
   }
 
@@ -343,6 +388,27 @@ class placement_planner {
     plan_new_learner(group, to, why);
   }
 
+  /// Moves one voter at a time, so the group keeps its size, and the moves end as soon as the node
+  /// has space again. The source of a split is no exception: its target may wait for that space.
+  void relieve_full_node(const group_view& group) {
+    const auto& voters = group.members.voters;
+    if (learners_catching_up_ >= options_.learners_max ||
+        std::ranges::none_of(voters, [&](member_number one) { return needs_relief(group, one); }))
+      return;
+    // A possible move, as in `move_misplaced_voter`.
+    std::set<std::tuple<std::size_t, std::int64_t, node_number, member_number>> candidates;
+    for (const auto& [number, usage] : usage_by_node_) {
+      if (!can_take(usage, group) || has_member_on_node(voters, number)) continue;
+      const auto all = concatenate(voters, {make_member_number(number, 0)});
+      const auto out = member_to_remove(group, all);
+      candidates.emplace(misplacement(group, without_member(all, out)), usage.replicas, number,
+                         out);
+    }
+    if (candidates.empty()) return;
+    const auto [left, replicas, to, out] = *candidates.begin();
+    start_replica_move(group, out, to, action_priority::grow);
+  }
+
   void move_misplaced_voter(const group_view& group) {
     const auto& voters = group.members.voters;
     if (!may_move_replica(group) || misplacement(group, voters) == 0) return;
@@ -351,7 +417,7 @@ class placement_planner {
     using candidate = std::tuple<std::size_t, std::int64_t, node_number, member_number>;
     candidate best{misplacement(group, voters), 0, 0, 0};
     for (const auto& [number, usage] : usage_by_node_) {
-      if (!usage.node.usable() || has_member_on_node(voters, number)) continue;
+      if (!can_take(usage, group) || has_member_on_node(voters, number)) continue;
       const auto all = concatenate(voters, {make_member_number(number, 0)});
       const auto out = member_to_remove(group, all);
       if (moving_.contains({node_of(out), number})) continue;
@@ -373,7 +439,7 @@ class placement_planner {
     std::int64_t best_gain = 0;
     for (const auto& [number, usage] : usage_by_node_) {
       const auto gain = home_balance_gain(group, voter, number);
-      if (gain <= best_gain || !usage.node.usable() || adds_misplacement(group, voter, number))
+      if (gain <= best_gain || !can_take(usage, group) || adds_misplacement(group, voter, number))
         continue;
       best = number;
       best_gain = gain;
@@ -402,7 +468,7 @@ class placement_planner {
     for (const auto* group : complete_groups_) {
       const auto& voters = group->members.voters;
       if (!has_member_on_node(voters, from) || has_member_on_node(voters, to) ||
-          !may_move_replica(*group))
+          !may_move_replica(*group) || !has_room(usage_by_node_[to], *group))
         continue;
       const auto out = *std::find_if(voters.begin(), voters.end(),
                                      [&](member_number voter) { return node_of(voter) == from; });
@@ -417,6 +483,7 @@ class placement_planner {
     if (learners_catching_up_ >= options_.learners_max) return;
     ++learners_catching_up_;
     ++usage_by_node_[node].replicas;
+    usage_by_node_[node].incoming_bytes += group.bytes;
     prioritized_actions_.push_back({why, {group.partition, group.index, add_learner{node}}});
   }
 
@@ -465,6 +532,10 @@ class placement_planner {
 
 std::vector<action> next_actions(const cluster_view& view) {
   return placement_planner{view}.plan_actions();
+}
+
+std::map<node_number, failed_node> find_failed_nodes(const cluster_view& view) {
+  return placement_planner{view}.list_failed_nodes();
 }
 
 std::size_t count_missing_voters(const cluster_view& view, std::size_t data_nodes) {

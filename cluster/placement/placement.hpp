@@ -9,6 +9,8 @@
 /// leaves the old or the new set of voters without a majority that is alive.
 
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -37,7 +39,12 @@ struct node_view {
   bool dead = false;       ///< the node did not report for `cluster.replace_after_ms`
   ailment cause = ailment::none;
   std::vector<std::string> labels = {};
+  /// The node has been short of space for `cluster.replace_after_ms`.
+  bool stays_full = false;
+  /// The bytes that it can take without coming near a full disk; nothing if they are unknown.
+  std::optional<std::uint64_t> room_bytes = {};
 
+  bool is_full() const { return cause == ailment::little_space; }
   /// Returns true if the node may get new replicas.
   bool usable() const {
     return standing == node_standing::active && reachable && !dead && takes_new_replicas(cause);
@@ -63,6 +70,7 @@ struct group_view {
   preference preferred = {};
   /// The source of a split or merge is not balanced, because a new leader would copy again.
   bool is_copying = false;
+  std::uint64_t bytes = 0;  ///< the estimated size of one replica
 
   /// Returns true if the member responds to the leader, or is the leader.
   bool is_active(member_number member) const;
@@ -122,13 +130,22 @@ RESALEHUB_DESCRIBE(action, partition, index, what)
 
 /// Returns the next steps, the most urgent first, at most one for each partition. The order is:
 ///   1. finish the changes that have begun;
-///   2. grow groups to `replication` voters, and replace those on dead or leaving nodes;
+///   2. grow groups to `replication` voters, and replace those on dead, leaving or full nodes;
 ///   3. spread the voters of each group over regions, on nodes with its label, one at its home;
 ///   4. even out the voters at home among the nodes of each region, then the number of replicas;
 ///   5. move leaderships to their homes, and even out their number, then the leaders' load.
 /// If there are not enough nodes, a group shrinks for a node that is drained or removed, never for
-/// a dead one, which may come back.
+/// a dead or full one, which may recover. Only a missing voter is put on a node without room for
+/// it: any other move would fill that node, and the replica would have to move again.
 std::vector<action> next_actions(const cluster_view& view);
+
+/// A dead or full node with voters that `next_actions` wants to replace.
+struct failed_node {
+  bool is_dead = false;
+  std::size_t voters = 0;
+  bool has_spare = false;  ///< another node can take at least one of them
+};
+std::map<node_number, failed_node> find_failed_nodes(const cluster_view& view);
 
 /// Returns the voters that the groups lack, or have on nodes that are dead or removed. A group
 /// should have `replication` of them, but no more than `data_nodes`.
