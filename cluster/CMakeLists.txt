@@ -67,6 +67,7 @@ add_library(resalehub_cluster STATIC
   node/peer_intake.cpp
   node/peer_router_actor.cpp
   node/push_routes.cpp
+  node/replacement_log.cpp
   node/replica_age.cpp
   node/replica_cover.cpp
   node/request_forwarder.cpp

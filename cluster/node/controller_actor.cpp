@@ -150,6 +150,7 @@ caf::behavior controller_actor::make_behavior() {
             reports_.clear();
             published_nodes_.clear();
             measured_.reset();
+            replacements_ = {};
             leader_load_.restart(node_.ports.clock->steady_now());
           },
           [this](partition_report& report) {
@@ -311,6 +312,7 @@ void controller_actor::run_placement_round(const controller::view& record) {
   const auto cluster = cluster_view_of(record);
   node_.counters.replicas_missing = placement::count_missing_voters(
       cluster, static_cast<std::size_t>(std::ranges::count_if(record.nodes, is_data_node)));
+  replacements_.update(record, cluster);
   auto actions = plan_placement(cluster, record.map);
   if (!actions.empty()) leader_load_.restart(now);
   pace_leadership_moves(actions);

@@ -18,6 +18,7 @@
 #include "cluster/node/node_context.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/partition_sizes.hpp"
+#include "cluster/node/replacement_log.hpp"
 #include "cluster/placement/controller.hpp"
 
 namespace resalehub {
@@ -89,6 +90,7 @@ class controller_actor : public caf::event_based_actor {
   std::vector<known_node> published_nodes_;
   std::vector<node_number> published_maintenance_;
   std::vector<node_number> published_without_replicas_;
+  replacement_log replacements_;
   placement::load_meter leader_load_;  ///< since the last step of placement
   placement::load_meter load_;         ///< for splits and merges
   /// The version of the map and the number of workers that `load_` describes.
