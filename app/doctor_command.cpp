@@ -133,14 +133,13 @@ void diagnose_files(const options& set, clock_port& clock, entropy_port& entropy
 }
 
 void diagnose_limits(const options& set, diagnosis& out) {
-  constexpr std::int64_t files_of_the_database = 1024;
-  const auto files_needed = *set.limits_connections + files_of_the_database;
   rlimit files{};
   ::getrlimit(RLIMIT_NOFILE, &files);
-  out.recommend(files.rlim_cur >= static_cast<rlim_t>(files_needed),
+  const auto connections = public_connections_within(files.rlim_cur);
+  out.recommend(std::cmp_greater_equal(connections, *set.limits_connections),
                 "limit of open files: " + std::to_string(files.rlim_cur),
-                "Raise it to " + std::to_string(files_needed) +
-                    " (ulimit -n, LimitNOFILE), or lower limits.connections.");
+                "It allows only " + std::to_string(connections) +
+                    " connections. Raise it (ulimit -n, LimitNOFILE), or lower limits.connections.");
 
   if (rlimit size{}; ::getrlimit(RLIMIT_FSIZE, &size) == 0 && size.rlim_cur != RLIM_INFINITY)
     out.recommend(false, "limit on the size of a file: " + std::to_string(size.rlim_cur) + " bytes",

@@ -38,12 +38,16 @@ constexpr std::chrono::milliseconds starting_step{10};
 
 const std::vector<std::string>& raised_limits() {
   static const std::vector<std::string> raised{
-      "limits.requests_per_s=100000000", "limits.login_per_min=100000000",
-      "limits.signup_per_min=100000000", "limits.messages_per_min=100000000",
-      "limits.tickets_per_h=100000000",  "limits.requests_per_connection=1000000000",
-      "limits.connections=100000",       "limits.connections_per_address=100000",
-      "limits.connections_per_s=100000", "limits.idle_ms=3600000",
-      "auth.access_ms=86400000",         "auth.argon2_memory_bytes=65536",
+      "limits.requests_per_s=100000000",
+      "limits.login_per_min=100000000",
+      "limits.signup_per_min=100000000",
+      "limits.messages_per_min=100000000",
+      "limits.requests_per_connection=1000000000",
+      "limits.connections=100000",
+      "limits.connections_per_s=100000",
+      "limits.idle_ms=3600000",
+      "auth.access_ms=86400000",
+      "auth.argon2_memory_bytes=65536",
   };
   return raised;
 }

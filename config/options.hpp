@@ -258,16 +258,16 @@ struct options {
   option<milliseconds> limits_body_grace_ms{
       all,
       "limits.body_grace_ms",
-      5000,
+      15'000,
       {10, 600'000},
-      "How long a request body may arrive slower than limits.body_bytes_per_s."};
+      "How far a request body may fall behind limits.body_bytes_per_s, and so how long it may "
+      "pause. Afterwards the request is refused with 408."};
   option<std::int64_t> limits_body_bytes_per_s{
       all,
       "limits.body_bytes_per_s",
       1024,
       {0, mib},
-      "Lowest average speed of a request body after limits.body_grace_ms. A slower request is "
-      "refused with 408."};
+      "Lowest speed at which a client must send a body or read a response."};
   option<milliseconds> limits_idle_ms{
       all,
       "limits.idle_ms",
@@ -277,9 +277,10 @@ struct options {
   option<milliseconds> limits_write_ms{
       all,
       "limits.write_ms",
-      10'000,
+      60'000,
       {10, 600'000},
-      "How long a client may take to read a response. Afterwards the connection is closed."};
+      "How far the reading of a response may fall behind limits.body_bytes_per_s, and so how long "
+      "it may pause. Afterwards the connection is closed."};
   option<std::int64_t> limits_requests_per_connection{
       all,
       "limits.requests_per_connection",
@@ -291,14 +292,15 @@ struct options {
       "limits.connections",
       20'000,
       {1, 1'000'000},
-      "Most open connections of a listener. Further ones are refused with 503."};
-  option<std::int64_t> limits_connections_per_address{
+      "Most open connections of a listener; fewer if the limit of open files requires it. Beyond "
+      "that, the caller with the most connections gives way."};
+  option<std::int64_t> limits_buffer_bytes{
       all,
-      "limits.connections_per_address",
-      1000,
-      {1, 1'000'000},
-      "Most open connections from one client address (IPv6: from one /64 network). Further ones "
-      "are refused with 503."};
+      "limits.buffer_bytes",
+      256 * mib,
+      {mib, no_limit},
+      "Memory of a listener for requests and responses that wait for their clients. Beyond that, "
+      "the caller with the most gives way."};
   option<std::int64_t> limits_connections_per_s{
       all,
       "limits.connections_per_s",
@@ -1248,7 +1250,7 @@ struct options {
       "pictures.queue",
       16,
       {1, 1000},
-      "Most uploads that a node receives or processes at a time. Further ones get 503."};
+      "Most received uploads that a node processes or queues at a time. Further ones get 503."};
   option<std::int64_t> limits_uploads_per_h{
       all,
       "limits.uploads_per_h",

@@ -4,8 +4,8 @@ target_link_libraries(resalehub_beast PUBLIC resalehub_asio)
 
 # Sockets, HTTP, WebSocket and TLS. It does not depend on the marketplace.
 add_library(resalehub_server STATIC
+  server/caller_accounts.cpp
   server/client_address.cpp
-  server/connection_limiter.cpp
   server/frame_validator.cpp
   server/http_message.cpp
   server/http_server.cpp

@@ -46,13 +46,13 @@ http_response file_response(const http_request& request, const web_file& file) {
   if (matches_if_none_match(request, file.tag)) {
     out.status = 304;
   } else if (!file.brotli.empty() && accepts_brotli(request)) {
-    out.body = file.brotli;
+    out.static_body = file.brotli;
     out.fields.emplace_back("Content-Encoding", "br");
   } else if (!file.gzipped.empty() && accepts_gzip(request)) {
-    out.body = file.gzipped;
+    out.static_body = file.gzipped;
     out.fields.emplace_back("Content-Encoding", "gzip");
   } else {
-    out.body = file.content;
+    out.static_body = file.content;
   }
   return out;
 }

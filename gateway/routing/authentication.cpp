@@ -132,6 +132,16 @@ task<result<cached_session>> check_session(loop_state& loop, session_claims clai
   co_return out;
 }
 
+std::optional<user_id> find_signed_user(loop_state& loop, const http_request& request) {
+  const auto bearer = bearer_token_of(request);
+  const auto token = bearer && *bearer ? *bearer : cookie_of(request, access_cookie);
+  if (!token) return std::nullopt;
+  if (const auto* cached = loop.sessions.find(*token, loop.shared.now()))
+    return cached->claims.user;
+  const auto claims = read_token_or_key(loop.shared, *token);
+  return claims ? std::optional{claims->user} : std::nullopt;
+}
+
 bool uses_cookie_auth(const http_request& request) {
   return request.header_count("authorization") == 0 && cookie_of(request, access_cookie);
 }

@@ -28,6 +28,10 @@ task<result<std::optional<cached_session>>> authenticate(loop_state& loop,
                                                          const http_request& request,
                                                          freshness wanted);
 
+/// Returns the user whose genuine token or key the request has, without asking whether its session
+/// has ended. So the result may decide how resources are shared, but never an access.
+std::optional<user_id> find_signed_user(loop_state& loop, const http_request& request);
+
 /// Returns whether authenticate() takes the access token from a cookie.
 bool uses_cookie_auth(const http_request& request);
 

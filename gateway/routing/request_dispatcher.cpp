@@ -308,13 +308,20 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
   co_return response;
 }
 
-result<std::shared_ptr<void>> request_dispatcher::admit_large_body(const http_request& request,
+std::string request_dispatcher::find_user(const http_request& request,
+                                          const loop_executor& executor) {
+  if (listener_ == listener::admin) return check_admin_token(request) ? "" : "operator";
+  const auto user = find_signed_user(shared_.loop_of(executor), request);
+  return user ? to_text(*user) : "";
+}
+
+std::optional<problem> request_dispatcher::check_large_body(const http_request& request,
                                                                    std::uint64_t bytes) {
   TRY_VOID(check_admin_token(request));
   const auto matched = matcher_.match(request.method, request.path);
-  if (!matched || matched->row == nullptr || matched->row->admit_large_body == nullptr)
-    return http_application::admit_large_body(request, bytes);
-  return matched->row->admit_large_body(shared_, request, bytes);
+  if (!matched || matched->row == nullptr || matched->row->check_large_body == nullptr)
+    return http_application::check_large_body(request, bytes);
+  return matched->row->check_large_body(shared_, request, bytes);
 }
 
 task<std::optional<http_response>> request_dispatcher::try_serve_web_page(

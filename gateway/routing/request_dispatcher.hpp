@@ -26,8 +26,9 @@ class request_dispatcher final : public http_application {
                      const std::vector<api_resource>& resources, web_page_handler pages);
 
   task<http_response> respond(http_request& request) override;
-  result<std::shared_ptr<void>> admit_large_body(const http_request& request,
-                                                 std::uint64_t bytes) override;
+  std::string find_user(const http_request& request, const loop_executor& executor) override;
+  std::optional<problem> check_large_body(const http_request& request,
+                                          std::uint64_t bytes) override;
   void add_common_headers(const http_request& request, http_response& response) const override;
   bool is_websocket_path(std::string_view path) const override;
   task<upgrade_result> upgrade(http_request& request) override;

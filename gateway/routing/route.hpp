@@ -103,6 +103,12 @@ struct route_address {
   std::string_view pattern;  ///< pattern of the path, such as "/v1/listings/{id}"
 };
 
+/// For a route of the admin listener, where the dispatcher has checked the token.
+inline std::optional<problem> allow_large_body(gateway_services&, const http_request&,
+                                               std::uint64_t /*bytes*/) {
+  return std::nullopt;
+}
+
 struct route {
   route_address at;
   /// For a busy market. The routes of staff and of the admin listener get theirs in routes.cpp.
@@ -143,9 +149,9 @@ struct route {
   /// send when it opens an address.
   bool is_static_page = false;
   std::optional<raw_body_spec> raw_body{};
-  /// Set if the body may exceed limits.body_bytes: see http_application::admit_large_body().
-  result<std::shared_ptr<void>> (*admit_large_body)(gateway_services&, const http_request&,
-                                                    std::uint64_t bytes) = nullptr;
+  /// Set if the body may exceed limits.body_bytes: see http_application::check_large_body().
+  std::optional<problem> (*check_large_body)(gateway_services&, const http_request&,
+                                             std::uint64_t bytes) = nullptr;
   /// An API key needs "<scope>:read" for GET, else "<scope>:write". Empty: keys are refused. The
   /// default is the scope of the resource.
   std::string_view scope{};

@@ -170,4 +170,14 @@ std::string client_limit_key(const http_request& request) {
   return address ? client_limit_key(*address) : request.remote_address;
 }
 
+std::string network_of_client(std::string_view key) {
+  const auto address = read_address(key);
+  if (!address) return std::string{key};
+  if (address->is_v4())
+    return ip::address_v4{address->to_v4().to_uint() & ~0xFFU}.to_string() + "/24";
+  auto bytes = address->to_v6().to_bytes();
+  std::fill(bytes.begin() + 6, bytes.end(), std::uint8_t{0});
+  return ip::address_v6(bytes).to_string() + "/48";
+}
+
 }  // namespace resalehub

@@ -47,4 +47,8 @@ void apply_proxy_headers(const trusted_proxies& proxies, http_request& request);
 std::string client_limit_key(const boost::asio::ip::address& address);
 std::string client_limit_key(const http_request& request);
 
+/// Shortens such a key to its first 24 bits, or 48 for IPv6, which name no person. Returns any
+/// other text unchanged.
+std::string network_of_client(std::string_view key);
+
 }  // namespace resalehub

@@ -37,8 +37,14 @@ class client_transport {
   bool is_tls() const { return channel_ != nullptr; }
   void cancel(error_code& error) { socket_.cancel(error); }
   void close(error_code& error) { socket_.close(error); }
+  /// Closes the connection, and drops the bytes that the kernel has not sent.
+  void reset() {
+    error_code ignored;
+    socket_.set_option(tcp_socket::linger{true, 0}, ignored);
+    socket_.close(ignored);
+  }
   void shutdown_send(error_code& error) {
-    if (channel_) channel_->send_close_notify();
+    if (uses_channel()) channel_->send_close_notify();
     socket_.shutdown(tcp_socket::shutdown_send, error);
   }
 
@@ -51,7 +57,7 @@ class client_transport {
   }
 
   std::size_t read_some(boost::asio::mutable_buffer buffer, error_code& error) {
-    if (!channel_) [[likely]]
+    if (!uses_channel()) [[likely]]
       return socket_.read_some(buffer, error);
     std::size_t count = 0;
     const auto step = channel_->read(buffer.data(), buffer.size(), count);
@@ -60,7 +66,7 @@ class client_transport {
     return count;
   }
   std::size_t write_some(boost::asio::const_buffer bytes, error_code& error) {
-    if (!channel_) [[likely]]
+    if (!uses_channel()) [[likely]]
       return socket_.write_some(bytes, error);
     std::size_t count = 0;
     const auto step = channel_->write(bytes.data(), bytes.size(), count);
@@ -90,6 +96,9 @@ class client_transport {
   }
 
  private:
+  /// The channel keeps the number of a closed socket, which another connection may have by now.
+  bool uses_channel() const { return channel_ && socket_.is_open(); }
+
   template <class Buffers>
   struct tls_read_operation {
     client_transport& transport;

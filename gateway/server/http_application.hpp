@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -65,6 +66,7 @@ class websocket_handler {
 struct websocket_accepted {
   std::unique_ptr<websocket_handler> session;
   std::string subprotocol;  ///< value of the header Sec-WebSocket-Protocol; empty: leave it out
+  std::string user = {};    ///< for whom the connection counts; empty: for its address
 };
 using upgrade_result = std::variant<http_response, websocket_accepted>;
 
@@ -95,10 +97,13 @@ class http_application {
   /// that needs a body can answer 411.
   virtual task<http_response> respond(http_request& request) = 0;
 
+  /// Returns the user whom the head of the request proves, or else an empty text. Must not block
+  /// or throw.
+  virtual std::string find_user(const http_request&, const loop_executor&) { return {}; }
+
   /// Decides by its head whether a PUT may have more than limits.body_bytes, before the body is
-  /// read. The server holds the result as long as the body. Must not block or throw.
-  virtual result<std::shared_ptr<void>> admit_large_body(const http_request&,
-                                                         std::uint64_t /*bytes*/) {
+  /// read. Returns the refusal, if any. Must not block or throw.
+  virtual std::optional<problem> check_large_body(const http_request&, std::uint64_t /*bytes*/) {
     return problem{code::payload_too_large, "The body is too large."};
   }
 

@@ -25,19 +25,20 @@ struct http_limits {
   trusted_proxies proxies{};
   /// Responses over this listener's own TLS have the header Strict-Transport-Security.
   bool has_strict_transport = false;
+  bool logs_addresses = false;
 
   /// Time limit for receiving a request's head, and for a TLS handshake.
   std::int64_t header_ms;
-  /// After this time, a body that arrives below the minimum rate is refused.
+  /// For how long a request body may fall behind the minimum rate.
   std::int64_t body_grace_ms;
-  std::int64_t body_bytes_per_second_min;
+  std::int64_t body_bytes_per_second_min;  ///< of requests and responses
   std::int64_t idle_ms;   ///< a connection without a request is closed after this time
-  std::int64_t write_ms;  ///< time limit for sending a response to a slow client
+  std::int64_t write_ms;  ///< for how long a response may fall behind the minimum rate
   /// Time for the client to read the last response before the connection is closed.
   std::int64_t linger_ms = 2'000;
   std::size_t requests_per_connection;
   std::size_t connections;
-  std::size_t connections_per_address;
+  std::size_t buffer_bytes;  ///< of all requests and responses that wait for their clients
   /// Limit for new connections per second; further ones wait in the kernel's queue.
   std::size_t connections_per_second;
 

@@ -30,7 +30,6 @@ struct http_request {
   bool uses_tls = false;
   std::string request_id;  ///< unique id that the server assigns to the request
   std::string trace;       ///< trace context as a traceparent header; set by request_dispatcher
-  std::shared_ptr<void> large_body_permit = {};  ///< see http_application::admit_large_body()
 
   /// Returns the value of a header, or nullopt if the header is missing or repeated. `name` is in
   /// lower case, here and in count().
@@ -53,6 +52,9 @@ struct http_response {
   std::shared_ptr<body_stream> stream = {};
   /// A handler's value, which the dispatcher writes into `body` (routing/json_document.hpp).
   std::shared_ptr<json_document> document = {};
+  /// Takes the place of `body` for bytes that last as long as the program, so that no client gets
+  /// a copy of its own.
+  std::string_view static_body = {};
 };
 
 /// Returns the problem as application/problem+json (RFC 9457), with the request id, whether a retry

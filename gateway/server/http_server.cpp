@@ -1,5 +1,7 @@
 #include "gateway/server/http_server.hpp"
 
+#include <netinet/tcp.h>
+
 #include <atomic>
 #include <boost/asio/basic_socket_acceptor.hpp>
 #include <boost/asio/co_spawn.hpp>
@@ -27,8 +29,9 @@ using loop_timer =
 /// How long to pause after a failed accept: probably no file descriptor is free.
 constexpr milliseconds accept_error_pause{100};
 constexpr std::chrono::seconds files_check_every{5};
-/// Limit for connections that are being sent a 503. Further ones are closed without a response.
-constexpr std::size_t rejections_max = 128;
+/// The kernel takes no further bytes of a response while so many are unsent. Otherwise it would
+/// keep megabytes for each client that does not read, outside of our budget.
+constexpr int unsent_bytes_max = 32 * 1024;
 constexpr std::size_t accepts_per_round = 128;
 
 std::string display_address(const asio::ip::address& address) {
@@ -49,18 +52,16 @@ class connection_acceptor : public std::enable_shared_from_this<connection_accep
         files_timer_(loops.at(0)),
         has_tls_(!tls.empty()),
         tls_context_(make_http_tls_context(std::move(tls))),
-        session_loops_(std::move(session_loops)),
-        limiter_(std::make_shared<connection_limiter>(
-            loops.executor(0), session_loops_.front()->limits().connections,
-            session_loops_.front()->limits().connections_per_address)),
-        rejection_limiter_(std::make_shared<connection_limiter>(loops.executor(0), rejections_max,
-                                                                rejections_max)) {}
+        session_loops_(std::move(session_loops)) {}
 
   error_code bind(const tcp::endpoint& endpoint) {
     error_code error;
     socket_.open(endpoint.protocol(), error);
     if (!error) socket_.set_option(tcp::acceptor::reuse_address(true), error);
     if (!error) socket_.non_blocking(true, error);
+    if (!error)  // accepted sockets inherit the option
+      ::setsockopt(socket_.native_handle(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, &unsent_bytes_max,
+                   sizeof unsent_bytes_max);
     if (!error) socket_.bind(endpoint, error);
     if (!error) socket_.listen(tcp::acceptor::max_listen_connections, error);
     return error;
@@ -131,25 +132,26 @@ class connection_acceptor : public std::enable_shared_from_this<connection_accep
     if (!error) socket.set_option(tcp::no_delay(true), error);
     if (error) return;  // the client has already disconnected
     auto& metrics = loop->metrics();
-    const auto client = client_limit_key(peer.address());
-    // All clients behind a trusted proxy share its address.
-    const bool is_proxy = loop->limits().proxies.contains(peer.address());
-    auto slot = limiter_->try_acquire(client, is_proxy);
+    auto caller = loop->limits().proxies.contains(peer.address())
+                      ? std::string{unnamed_client}
+                      : client_limit_key(peer.address());
+    auto place = std::make_unique<holding>(loop->accounts());
     metrics.accepted.fetch_add(1, std::memory_order_relaxed);
-    const bool allowed = slot.has_value();
+    const bool allowed = place->hold(held_resource::connections, caller, 1);
     if (!allowed) {
       metrics.rejected.fetch_add(1, std::memory_order_relaxed);
       if (has_tls_) return;  // a 503 would first need a costly TLS handshake
+      place->release();
+      if (!place->hold(held_resource::refusals, unnamed_client, 1)) return;
     }
-    auto held_slot = allowed ? std::move(slot) : rejection_limiter_->try_acquire(client);
-    if (!held_slot) return;
     std::unique_ptr<tls_channel> channel;
     if (has_tls_)
       channel = std::make_unique<tls_channel>(tls_context_.get(), socket.native_handle());
     client_transport transport(std::move(socket), std::move(channel));
     accepted_connection connection{.socket = std::move(transport),
                                    .remote_address = display_address(peer.address()),
-                                   .slot = *std::move(held_slot)};
+                                   .caller = std::move(caller),
+                                   .place = std::move(place)};
     asio::post(loop->executor(), [allowed, loop, connection = std::move(connection)]() mutable {
       allowed ? http_session::start(loop, std::move(connection))
               : http_session::reject_as_overloaded(loop, std::move(connection));
@@ -162,9 +164,6 @@ class connection_acceptor : public std::enable_shared_from_this<connection_accep
   const bool has_tls_;
   reloadable_tls_context tls_context_;
   std::vector<std::shared_ptr<session_loop>> session_loops_;
-  std::shared_ptr<connection_limiter> limiter_;
-  /// Limits how many rejected connections are being sent a 503 at the same time.
-  std::shared_ptr<connection_limiter> rejection_limiter_;
   std::int64_t second_ends_us_ = 0;
   std::size_t accepted_in_second_ = 0;
 };

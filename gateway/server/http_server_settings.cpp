@@ -1,5 +1,7 @@
 #include "gateway/server/http_server_settings.hpp"
 
+#include <sys/resource.h>
+
 #include <algorithm>
 
 #include "gateway/server/request_target.hpp"
@@ -25,6 +27,11 @@ bool is_origin(std::string_view text) {
                                 (scheme == "http" && authority.ends_with(":80"));
   return is_scheme(scheme) && !has_default_port && host_of(authority) &&
          std::none_of(text.begin(), text.end(), [](char c) { return c >= 'A' && c <= 'Z'; });
+}
+
+std::size_t limit_of_open_files() {
+  rlimit files{};
+  return ::getrlimit(RLIMIT_NOFILE, &files) == 0 ? files.rlim_cur : SIZE_MAX;
 }
 
 }  // namespace
@@ -70,8 +77,17 @@ std::optional<problem> check_trusted_proxies(const options& set) {
   return std::move(parsed).problem();
 }
 
+/// The admin listener gets a sixteenth of the files, and revoked connections an eighth of the
+/// result. The stores, the links and the providers keep the rest.
+std::size_t public_connections_within(std::size_t files) {
+  constexpr std::size_t kept_files_max = 2048;
+  return (files - files / 16 - std::min(files / 2, kept_files_max)) / 9 * 8;
+}
+
 http_limits public_http_limits(const options& set) {
   auto limits = admin_http_limits(set);
+  limits.connections = std::min<std::size_t>(set.limits_connections,
+                                             public_connections_within(limit_of_open_files()));
   limits.host_names = *set.http_names;
   // A developer's browser would refuse plain HTTP on every port of localhost.
   limits.has_strict_transport = *set.stage != "development";
@@ -90,14 +106,15 @@ http_limits admin_http_limits(const options& set) {
           .body_bytes = set.limits_body_bytes,
           .large_body_bytes = set.pictures_upload_bytes,
           .host_names = {},
+          .logs_addresses = *set.log_personal_data,
           .header_ms = set.limits_header_ms->count(),
           .body_grace_ms = set.limits_body_grace_ms->count(),
           .body_bytes_per_second_min = *set.limits_body_bytes_per_s,
           .idle_ms = set.limits_idle_ms->count(),
           .write_ms = set.limits_write_ms->count(),
           .requests_per_connection = set.limits_requests_per_connection,
-          .connections = set.limits_connections,
-          .connections_per_address = set.limits_connections_per_address,
+          .connections = std::min<std::size_t>(set.limits_connections, limit_of_open_files() / 16),
+          .buffer_bytes = set.limits_buffer_bytes,
           .connections_per_second = set.limits_connections_per_s,
           .websocket_message_bytes = set.limits_websocket_message_bytes,
           .websocket_queue_bytes = set.limits_websocket_queue_bytes,

@@ -22,6 +22,9 @@ std::optional<problem> check_origins(const options& set);
 /// Refuses an entry of http.trusted_proxies that is neither an address nor a network.
 std::optional<problem> check_trusted_proxies(const options& set);
 
+/// Returns how many connections the public listener may have with this limit of open files.
+std::size_t public_connections_within(std::size_t files);
+
 /// Returns the limits of the public listener. Tests pass `options{}` to get the default limits.
 http_limits public_http_limits(const options& set);
 /// Returns the limits of the admin listener: those of the public one, but with any host name.

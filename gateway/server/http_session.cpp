@@ -1,5 +1,6 @@
 #include "gateway/server/http_session.hpp"
 
+#include <algorithm>
 #include <array>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/co_spawn.hpp>
@@ -12,6 +13,7 @@
 
 #include "base/text.hpp"
 #include "cluster/network/as_error.hpp"
+#include "gateway/server/client_address.hpp"
 #include "gateway/server/request_target.hpp"
 #include "gateway/server/websocket_handshake.hpp"
 #include "gateway/server/websocket_session.hpp"
@@ -32,7 +34,13 @@ namespace asio = boost::asio;
 /// Queued responses are written to the socket as soon as they exceed this size.
 constexpr std::size_t queued_bytes_max = 64 * 1024;
 constexpr std::size_t body_read_bytes = 32 * 1024;
+/// Smaller buffers count only when a check of the timeouts finds them waiting.
+constexpr std::size_t large_buffer_bytes = 64 * 1024;
+/// The parsed head, and the coroutines of a session.
+constexpr std::size_t request_overhead_bytes = 8 * 1024;
 constexpr std::string_view continue_bytes = "HTTP/1.1 100 Continue\r\n\r\n";
+constexpr std::string_view short_memory_detail =
+    "The server is short of memory. Send fewer large requests at a time.";
 constexpr std::string_view supported_methods = "GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS";
 
 }  // namespace
@@ -42,8 +50,10 @@ constexpr std::string_view supported_methods = "GET, HEAD, POST, PUT, PATCH, DEL
 http_session::http_session(std::shared_ptr<session_loop> loop, accepted_connection connection)
     : loop_(std::move(loop)),
       socket_(std::move(connection.socket)),
-      slot_(std::move(connection.slot)),
-      remote_address_(std::move(connection.remote_address)) {}
+      remote_address_(std::move(connection.remote_address)),
+      peer_caller_(std::move(connection.caller)),
+      place_(std::move(connection.place)),
+      buffers_(loop_->accounts()) {}
 
 void http_session::start(std::shared_ptr<session_loop> loop, accepted_connection connection) {
   auto executor = loop->executor();
@@ -60,7 +70,9 @@ void http_session::reject_as_overloaded(std::shared_ptr<session_loop> loop,
 
 task<void> http_session::run(std::shared_ptr<http_session>) {
   loop_->add_session(*this);
-  if (loop_->stopping()) open_ = false;
+  loop_->wake_on_revocation(*place_, weak_from_this());
+  loop_->wake_on_revocation(buffers_, weak_from_this());
+  if (loop_->stopping() || place_->is_revoked()) open_ = false;
   if (open_ && socket_.is_tls()) co_await perform_tls_handshake();
   for (auto served = requests_; open_;) {
     enter_phase(phase::idle, loop_->limits().idle_ms);
@@ -71,7 +83,7 @@ task<void> http_session::run(std::shared_ptr<http_session>) {
     if (expired_ || !open_) break;
     co_await serve_requests();
   }
-  if (lingers_) co_await wait_for_client_close();
+  if (lingers_ && !place_->is_revoked()) co_await wait_for_client_close();
   boost::system::error_code ignored;
   socket_.close(ignored);
 }
@@ -115,13 +127,15 @@ task<void> http_session::serve_requests() {
       if (step == parse_step::need_more) break;
       if (step == parse_step::handshake) co_await upgrade();
       if (step == parse_step::request) co_await respond();
-      if (workspace_->out.size() > queued_bytes_max) co_await flush();
+      if (workspace_->out.size() > queued_bytes_max || !workspace_->static_out.empty())
+        co_await flush();
     }
     if (!try_flush()) co_await flush();
     more = open_ && workspace_->has_begun_request();
     if (more) more = co_await await_rest_of_request();
   }
   loop_->return_workspace(std::move(workspace_));
+  release_request();
 }
 
 /// Waits until the client has read the last response and closed the connection, but at most
@@ -164,14 +178,16 @@ bool http_session::receive() {
 /// Waits for the rest of a request. Returns false if it does not arrive in time or the connection
 /// fails.
 task<bool> http_session::await_rest_of_request() {
-  const auto& limits = loop_->limits();
-  phase_ = workspace_->in_body ? phase::body : phase::head;
-  deadline_us_ = workspace_->started_us +
-                 1000 * (workspace_->in_body ? limits.body_grace_ms : limits.header_ms);
-  expired_ = false;
-  auto [error] = co_await socket_.async_wait(tcp_socket::wait_read, as_error);
+  auto& work = *workspace_;
+  phase_ = work.in_body ? phase::body : phase::head;
+  deadline_us_ =
+      work.in_body ? work.body_deadline_us : work.started_us + 1000 * loop_->limits().header_ms;
+  expired_ = work.buffer_bytes() > large_buffer_bytes && !hold_buffers();
+  boost::system::error_code error;
+  if (!expired_) std::tie(error) = co_await socket_.async_wait(tcp_socket::wait_read, as_error);
   if (expired_) {
-    queue_timeout_response();
+    if (buffers_.is_revoked()) refuse({code::overloaded, short_memory_detail});
+    else if (open_) queue_timeout_response();
     try_flush();
     co_return false;
   }
@@ -200,12 +216,16 @@ http_session::parse_step http_session::parse() {
   work.in.consume(head.size);  // the head's views stay valid until the next receive()
   if (!head.has_body()) return classify_request_or_handshake();
   work.in_body = true;
-  work.started_us = loop_->now_us();
-  if (head.content_length > loop_->limits().body_bytes) {
-    auto permit = loop_->application().admit_large_body(work.request, head.content_length);
-    if (!permit) return refuse({permit.problem().code, permit.problem().detail});
-    work.request.large_body_permit = *std::move(permit);
+  work.body_deadline_us = loop_->now_us() + 1000 * loop_->limits().body_grace_ms;
+  work.is_body_admitted = false;
+  if (head.content_length > large_buffer_bytes) {
+    const auto why = loop_->application().check_large_body(work.request, head.content_length);
+    if (why && head.content_length > loop_->limits().body_bytes)
+      return refuse({why->code, why->detail});
+    work.is_body_admitted = !why;
     work.request.body.reserve(head.content_length);
+    phase_ = phase::body;
+    if (!hold_buffers()) return refuse({code::overloaded, short_memory_detail});
   }
   if (head.expects_continue) work.out += continue_bytes;
   return parse_body();
@@ -213,10 +233,14 @@ http_session::parse_step http_session::parse() {
 
 http_session::parse_step http_session::parse_body() {
   auto& work = *workspace_;
+  const auto size_before = work.request.body.size();
   auto [outcome, count] = work.body.read(work.in.bytes(), work.request.body);
   work.in.consume(count);
   switch (outcome) {
-    case body_outcome::need_more: return parse_step::need_more;
+    case body_outcome::need_more:
+      extend_deadline(work.body_deadline_us, work.request.body.size() - size_before,
+                      loop_->limits().body_grace_ms);
+      return parse_step::need_more;
     case body_outcome::refused: return refuse(work.body.refusal());
     case body_outcome::complete: break;
   }
@@ -237,6 +261,7 @@ http_session::parse_step http_session::classify_request_or_handshake() {
 void http_session::copy_head_to_request() {
   const auto& head = workspace_->head.head();
   auto& request = workspace_->request;
+  caller_.clear();
   request.method = head.method;
   request.path.assign(head.target.path);
   request.query.assign(head.target.query);
@@ -306,6 +331,8 @@ task<void> http_session::respond() {
 }
 
 task<void> http_session::stream_body(bool is_chunked) {
+  hold_buffers();
+  give_way();
   if (loop_->stopping()) stream_->end();
   // The client has nothing more to send, so a readable socket means that it has gone.
   socket_.async_wait(tcp_socket::wait_read,
@@ -346,9 +373,14 @@ task<void> http_session::upgrade() {
     co_return;
   }
   open_ = lingers_ = false;  // the connection belongs to the WebSocket session now
-  start_websocket(loop_, {std::move(socket_), remote_address_, std::move(slot_)},
-                  {std::get<websocket_accepted>(std::move(*outcome)), std::move(work.request),
-                   std::string(work.in.bytes())});
+  auto& accepted = std::get<websocket_accepted>(*outcome);
+  const auto caller = accepted.user.empty() ? client_limit_key(work.request) : accepted.user;
+  start_websocket(loop_,
+                  {.socket = std::move(socket_),
+                   .remote_address = remote_address_,
+                   .caller = caller,
+                   .place = std::exchange(place_, std::make_unique<holding>(loop_->accounts()))},
+                  {std::move(accepted), std::move(work.request), std::string(work.in.bytes())});
 }
 
 connection_header http_session::connection_header_of_response() const {
@@ -367,17 +399,18 @@ void http_session::queue_response(http_response&& response) {
   const auto& head = work.head.head();
   ++requests_;
   if (response.close || response.stream || !head.keeps_alive || loop_->stopping() ||
+      place_->is_revoked() || buffers_.is_revoked() ||
       requests_ >= loop_->limits().requests_per_connection)
     open_ = false;
   lingers_ = !open_;
   auto size_before = work.out.size();
   const auto& request = work.request;
-  append_response(work.out, response,
-                  {.date = loop_->date_header(),
-                   .request_id = request.request_id,
-                   .method = request.method,
-                   .connection = connection_header_of_response(),
-                   .is_chunked = head.version_minor > 0});
+  work.static_out = append_response(work.out, response,
+                                    {.date = loop_->date_header(),
+                                     .request_id = request.request_id,
+                                     .method = request.method,
+                                     .connection = connection_header_of_response(),
+                                     .is_chunked = head.version_minor > 0});
   loop_->application().on_response({
       .method = request.method,
       .path = request.path,
@@ -387,10 +420,10 @@ void http_session::queue_response(http_response&& response) {
       .remote_address = request.remote_address,
       .status = response.status,
       .received_bytes = work.received_bytes - work.in.bytes().size(),
-      .sent_bytes = work.out.size() - size_before,
+      .sent_bytes = work.out.size() - size_before + work.static_out.size(),
       .took_us = loop_->now_us() - request_complete_us_,
   });
-  if (std::exchange(work.request.large_body_permit, nullptr)) std::string{}.swap(work.request.body);
+  if (request.body.capacity() > large_buffer_bytes) std::string{}.swap(work.request.body);
   work.head.restart();
   work.in_body = false;
 }
@@ -403,29 +436,80 @@ void http_session::queue_timeout_response() {
 /// Writes queued output without waiting. Returns true if nothing is left to write or the connection
 /// has failed.
 bool http_session::try_flush() {
-  auto& out = workspace_->out;
-  std::size_t written = 0;
+  auto& work = *workspace_;
   boost::system::error_code error;
-  while (written < out.size() && !error)
-    written += socket_.write_some(asio::buffer(out.data() + written, out.size() - written), error);
-  if (error && error != asio::error::would_block) {
-    open_ = lingers_ = false;
-    out.clear();
-    return true;
-  }
-  written == out.size() ? out.clear() : void(out.erase(0, written));
-  return out.empty();
+  const auto write = [&](std::string_view bytes) {
+    std::size_t written = 0;
+    while (written < bytes.size() && !error)
+      written += socket_.write_some(asio::buffer(bytes.substr(written)), error);
+    return written;
+  };
+  work.sent_of_out += write(std::string_view{work.out}.substr(work.sent_of_out));
+  work.static_out.remove_prefix(write(work.static_out));
+  if (error == asio::error::would_block) return false;
+  if (error) open_ = lingers_ = false;
+  work.clear_output();
+  return true;
 }
 
 task<void> http_session::flush() {
+  auto& work = *workspace_;
   enter_phase(phase::writing, loop_->limits().write_ms);
-  while (!try_flush()) {
-    auto [error] = co_await socket_.async_wait(tcp_socket::wait_write, as_error);
-    if (!error && !expired_) continue;
-    if (expired_) loop_->metrics().write_timeouts.fetch_add(1, std::memory_order_relaxed);
+  for (auto unsent = work.unsent_bytes(); !try_flush(); unsent = work.unsent_bytes()) {
+    extend_deadline(deadline_us_, unsent - work.unsent_bytes(), loop_->limits().write_ms);
+    if (hold_buffers()) {
+      auto [error] = co_await socket_.async_wait(tcp_socket::wait_write, as_error);
+      if (!error && !expired_) continue;
+    }
+    if (expired_ && !buffers_.is_revoked() && !place_->is_revoked())
+      loop_->metrics().write_timeouts.fetch_add(1, std::memory_order_relaxed);
     open_ = lingers_ = false;
-    workspace_->out.clear();
+    work.clear_output();
+    socket_.reset();  // otherwise the kernel would go on offering its part of the response
   }
+  if (work.out.capacity() > large_buffer_bytes) std::string{}.swap(work.out);
+}
+
+// -- the accounts of callers ---
+
+/// Makes the connection count for the caller of the request whose head has been read.
+void http_session::identify_caller() {
+  if (!caller_.empty()) return;
+  caller_ = loop_->application().find_user(workspace_->request, loop_->executor());
+  is_caller_known_ = !caller_.empty();
+  if (!is_caller_known_) caller_ = client_limit_key(workspace_->request);
+  if (place_->amount() > 0) place_->hold(held_resource::connections, caller_, 1);
+}
+
+/// Returns false if the request must end, because its caller gives way.
+bool http_session::hold_buffers() {
+  const auto& work = *workspace_;
+  const bool has_head = phase_ != phase::head;
+  if (has_head) identify_caller();
+  const bool is_known = has_head && (!work.in_body || work.is_body_admitted || is_caller_known_);
+  const auto bytes = work.buffer_bytes() + request_overhead_bytes +
+                     (phase_ == phase::writing ? blocked_socket_bytes : 0);
+  if (bytes == buffers_.amount()) return !buffers_.is_revoked();
+  return buffers_.hold(is_known ? held_resource::buffers : held_resource::unknown_bodies,
+                       has_head ? caller_ : peer_caller_, bytes);
+}
+
+void http_session::release_request() {
+  if (buffers_.amount() == 0 && caller_.empty()) return;
+  buffers_.release();
+  caller_.clear();
+  if (open_ && !place_->hold(held_resource::connections, peer_caller_, 1)) open_ = false;
+}
+
+/// A request that the application has begun still gets its response.
+void http_session::give_way() {
+  if (!place_->is_revoked() && !buffers_.is_revoked()) return;
+  if (stream_) stream_->end();
+  else if (phase_ == phase::responding) return;
+  if (stream_ || place_->is_revoked()) return close_now();
+  expired_ = true;
+  boost::system::error_code ignored;
+  socket_.cancel(ignored);
 }
 
 // -- timeouts and shutdown, called by the loop ---
@@ -436,23 +520,20 @@ void http_session::enter_phase(phase next, std::int64_t limit_ms) {
   expired_ = false;
 }
 
+/// Each byte earns its time at the minimum rate, but no more than `limit_ms` can be saved up. So a
+/// fast start does not buy a long silence.
+void http_session::extend_deadline(std::int64_t& deadline_us, std::size_t moved_bytes,
+                                   std::int64_t limit_ms) const {
+  const auto rate = std::max<std::int64_t>(loop_->limits().body_bytes_per_second_min, 1);
+  deadline_us = std::min(deadline_us + static_cast<std::int64_t>(moved_bytes) * 1'000'000 / rate,
+                         loop_->now_us() + limit_ms * 1000);
+}
+
 void http_session::check_timeouts(std::int64_t now_us) {
-  bool late = now_us >= deadline_us_;
-  switch (phase_) {
-    case phase::responding: return;  // the application has timeouts of its own
-    case phase::body:
-      // After the grace period a body is late only if it arrives below the minimum rate.
-      late =
-          late && static_cast<std::int64_t>(workspace_->request.body.size()) * 1'000'000 <
-                      loop_->limits().body_bytes_per_second_min * (now_us - workspace_->started_us);
-      break;
-    case phase::tls_handshake:
-    case phase::idle:
-    case phase::head:
-    case phase::writing:
-    case phase::lingering: break;
-  }
-  if (!late || expired_) return;
+  if (stream_ || phase_ == phase::head || phase_ == phase::body) hold_buffers();
+  give_way();
+  // While the application responds, its own timeouts apply.
+  if (phase_ == phase::responding || expired_ || now_us < deadline_us_) return;
   expired_ = true;
   boost::system::error_code ignored;
   socket_.cancel(ignored);

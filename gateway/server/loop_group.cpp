@@ -11,12 +11,7 @@ loop_group::loop_group(std::size_t count) {
   }
 }
 
-loop_group::~loop_group() {
-  stop();
-  // The first loop goes last: it accepts the connections, and a session that is destroyed with
-  // another loop posts to it (connection_slot).
-  while (!loops_.empty()) loops_.pop_back();
-}
+loop_group::~loop_group() { stop(); }
 
 void loop_group::start() {
   for (auto& loop : loops_)

@@ -20,18 +20,29 @@ struct request_workspace {
 
   receive_buffer in;
   std::string out;
+  std::size_t sent_of_out = 0;
+  std::string_view static_out;  ///< follows `out`
   head_reader head;
   body_reader body;
-  bool in_body = false;         ///< the head is complete, but the body is not
-  std::int64_t started_us = 0;  ///< when the head, or later the body, began to arrive
+  bool in_body = false;           ///< the head is complete, but the body is not
+  bool is_body_admitted = false;  ///< see http_application::check_large_body()
+  std::int64_t started_us = 0;    ///< when the head began to arrive
+  std::int64_t body_deadline_us = 0;
   /// Bytes received since the start of this request, including any that follow it.
   std::size_t received_bytes = 0;
   http_request request;
 
   bool has_begun_request() const { return in_body || head.has_begun() || !in.empty(); }
-  bool is_small_enough_to_reuse() const {
-    return in.capacity() + out.capacity() + request.body.capacity() <= reusable_bytes_max;
+  std::size_t unsent_bytes() const { return out.size() - sent_of_out + static_out.size(); }
+  void clear_output() {
+    out.clear();
+    sent_of_out = 0;
+    static_out = {};
   }
+  std::size_t buffer_bytes() const {
+    return in.capacity() + out.capacity() + request.body.capacity();
+  }
+  bool is_small_enough_to_reuse() const { return buffer_bytes() <= reusable_bytes_max; }
 };
 
 }  // namespace resalehub

@@ -12,6 +12,9 @@ namespace {
 
 using namespace std::string_view_literals;  // appending them needs no strlen
 
+/// Copying so many bytes costs less than a second system call.
+constexpr std::size_t copied_bytes_max = 16 * 1024;
+
 std::string_view reason_phrase_of(int status) {
   switch (status) {
     case 200: return "OK";
@@ -72,8 +75,8 @@ void append_without_controls(std::string& out, std::string_view text) {
 
 }  // namespace
 
-void append_response(std::string& out, const http_response& response,
-                     const response_context& context) {
+std::string_view append_response(std::string& out, const http_response& response,
+                                 const response_context& context) {
   bool no_content = response.status == 204 || response.status == 304;
   out += "HTTP/1.1 "sv;
   append_number(out, static_cast<std::size_t>(response.status));
@@ -88,7 +91,7 @@ void append_response(std::string& out, const http_response& response,
     }
     if (!response.stream) {
       out += "\r\nContent-Length: "sv;
-      append_number(out, response.body.size());
+      append_number(out, response.body.size() + response.static_body.size());
     } else if (context.is_chunked) {
       out += "\r\nTransfer-Encoding: chunked"sv;
     }
@@ -113,7 +116,11 @@ void append_response(std::string& out, const http_response& response,
     case connection_header::close: out += "\r\nConnection: close"sv; break;
   }
   out += "\r\n\r\n"sv;
-  if (!no_content && context.method != http_method::head) out += response.body;
+  if (no_content || context.method == http_method::head) return {};
+  out += response.body;
+  if (response.static_body.size() > copied_bytes_max) return response.static_body;
+  out += response.static_body;
+  return {};
 }
 
 void append_chunk(std::string& out, std::string_view bytes) {

@@ -22,9 +22,9 @@ struct response_context {
 };
 
 /// Appends the response to `out`. Control characters in header values are replaced by spaces, so
-/// that no value can add a header.
-void append_response(std::string& out, const http_response& response,
-                     const response_context& context);
+/// that no value can add a header. Returns the static bytes that must be sent after `out`, if any.
+std::string_view append_response(std::string& out, const http_response& response,
+                                 const response_context& context);
 
 /// Appends one chunk of a body (RFC 9112 section 7.1). An empty chunk ends the body.
 void append_chunk(std::string& out, std::string_view bytes);

@@ -1,5 +1,7 @@
 #include "gateway/server/session_loop.hpp"
 
+#include <boost/asio/post.hpp>
+
 #include "gateway/server/response_bytes.hpp"
 
 namespace resalehub {
@@ -32,6 +34,14 @@ void session_loop::add_session(server_session& session) {
   if (!is_check_scheduled_) schedule_timeout_check(timeout_check_interval);
 }
 
+void session_loop::wake_on_revocation(holding& held, std::weak_ptr<server_session> holder) const {
+  held.on_revocation([executor = executor_, holder = std::move(holder)] {
+    boost::asio::post(executor, [holder] {
+      if (const auto session = holder.lock()) session->give_way();
+    });
+  });
+}
+
 std::string_view session_loop::date_header() {
   auto now = context_->clock.now();
   if (auto second = now.unix_ms / 1000; second != date_second_) {
@@ -58,9 +68,8 @@ std::unique_ptr<request_workspace> session_loop::borrow_workspace() {
 
 void session_loop::return_workspace(std::unique_ptr<request_workspace> work) {
   if (spare_workspaces_.size() >= spare_workspaces_max || !work->is_small_enough_to_reuse()) return;
-  work->request.large_body_permit.reset();
   work->in.clear();
-  work->out.clear();
+  work->clear_output();
   work->head.restart();
   work->in_body = false;
   spare_workspaces_.push_back(std::move(work));

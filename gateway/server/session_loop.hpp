@@ -17,6 +17,7 @@
 
 #include "base/ports.hpp"
 #include "config/metric.hpp"
+#include "gateway/server/caller_accounts.hpp"
 #include "gateway/server/http_application.hpp"
 #include "gateway/server/http_limits.hpp"
 #include "gateway/server/request_workspace.hpp"
@@ -50,7 +51,8 @@ struct http_server_context {
   clock_port& clock;
   entropy_port& entropy;
   http_limits limits;
-  http_server_metrics metrics;
+  http_server_metrics metrics = {};
+  caller_accounts accounts{limits, clock, metrics.all};
 };
 
 using session_list_hook =
@@ -64,6 +66,7 @@ class server_session : public session_list_hook {
   virtual void check_timeouts(std::int64_t now_us) = 0;
   virtual void drain() = 0;  ///< ends the session after the running request
   virtual void close_now() = 0;
+  virtual void give_way() = 0;  ///< ends the session soon if one of its holdings is revoked
 };
 
 class session_loop : public std::enable_shared_from_this<session_loop> {
@@ -77,6 +80,8 @@ class session_loop : public std::enable_shared_from_this<session_loop> {
 
   /// Timeouts are checked only while the loop has sessions, so an unused loop never wakes.
   void add_session(server_session& session);
+  /// Makes the loop call `give_way` of the holder.
+  void wake_on_revocation(holding& held, std::weak_ptr<server_session> holder) const;
   std::unique_ptr<request_workspace> borrow_workspace();
   void return_workspace(std::unique_ptr<request_workspace> work);
 
@@ -84,6 +89,7 @@ class session_loop : public std::enable_shared_from_this<session_loop> {
   const http_limits& limits() const { return context_->limits; }
   http_application& application() const { return context_->application; }
   http_server_metrics& metrics() const { return context_->metrics; }
+  std::shared_ptr<caller_accounts> accounts() const { return {context_, &context_->accounts}; }
   std::int64_t now_us() const { return context_->clock.monotonic_us(); }
   std::string_view date_header();  ///< value of the Date header
   /// Sets `id` to a new, unique request id of 32 hexadecimal digits.

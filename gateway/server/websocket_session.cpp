@@ -40,7 +40,9 @@ class websocket_session final : public websocket_sender,
   websocket_session(std::shared_ptr<session_loop> loop, accepted_connection connection,
                     std::unique_ptr<websocket_handler> application)
       : loop_(std::move(loop)),
-        slot_(std::move(connection.slot)),
+        caller_(std::move(connection.caller)),
+        place_(std::move(connection.place)),
+        buffers_(loop_->accounts()),
         handler_(std::move(application)),
         stream_(std::move(connection.socket), loop_) {}
 
@@ -53,6 +55,7 @@ class websocket_session final : public websocket_sender,
   void check_timeouts(std::int64_t now_us) override;
   void drain() override;
   void close_now() override;
+  void give_way() override;
 
  private:
   /// The phases follow each other in this order; some may be skipped.
@@ -68,12 +71,16 @@ class websocket_session final : public websocket_sender,
   void encode_queued_messages();
   void start_close();
   void release_idle_buffers();
+  void hold_buffers();
   void append_close_frame(const protocol_violation& violation);
 
   std::shared_ptr<session_loop> loop_;
-  connection_slot slot_;
+  std::string caller_;
+  std::unique_ptr<holding> place_;
+  holding buffers_;
   std::unique_ptr<websocket_handler> handler_;
   websocket stream_;
+  beast::flat_buffer received_;
   std::vector<std::shared_ptr<const std::string>> queue_;  ///< messages that are not encoded yet
   std::size_t queued_bytes_ = 0;
   phase phase_ = phase::handshake;
@@ -90,6 +97,9 @@ class websocket_session final : public websocket_sender,
 task<void> websocket_session::run(std::shared_ptr<websocket_session> self,
                                   websocket_handover start) {
   loop_->add_session(*this);
+  loop_->wake_on_revocation(*place_, self);
+  loop_->wake_on_revocation(buffers_, self);
+  if (!place_->hold(held_resource::connections, caller_, 1)) co_return;
   bool accepted = co_await accept_handshake(std::move(start));
   if (!accepted) co_return;
   loop_->metrics().websockets.fetch_add(1, std::memory_order_relaxed);
@@ -140,7 +150,7 @@ task<bool> websocket_session::accept_handshake(websocket_handover start) {
 }
 
 task<void> websocket_session::read_messages() {
-  beast::flat_buffer buffer;
+  auto& buffer = received_;
   for (;;) {
     auto [error, count] = co_await stream_.async_read(buffer, as_error);
     if (error) break;
@@ -287,6 +297,7 @@ void websocket_session::append_close_frame(const protocol_violation& violation) 
 
 void websocket_session::check_timeouts(std::int64_t now_us) {
   const auto& limits = loop_->limits();
+  hold_buffers();
   if (phase_ >= phase::close_requested) {
     if (now_us >= close_deadline_us_) close_now();
     return;
@@ -306,6 +317,21 @@ void websocket_session::release_idle_buffers() {
   auto& out = stream_.next_layer().outgoing_bytes();
   if (out.empty()) std::string().swap(out);
   if (queue_.empty()) queue_.shrink_to_fit();
+}
+
+/// Counts the buffers while the client is slow to read, or to send a large message.
+void websocket_session::hold_buffers() {
+  auto bytes = received_.capacity() > idle_buffer_bytes_max ? received_.capacity() : 0;
+  if (blocked_)
+    bytes +=
+        queued_bytes_ + stream_.next_layer().outgoing_bytes().capacity() + blocked_socket_bytes;
+  if (bytes == buffers_.amount() || buffers_.is_revoked()) return;
+  if (bytes == 0) buffers_.release();
+  else if (!buffers_.hold(held_resource::buffers, caller_, bytes)) give_way();
+}
+
+void websocket_session::give_way() {
+  if (place_->is_revoked() || buffers_.is_revoked()) stream_.next_layer().socket().reset();
 }
 
 void websocket_session::drain() {

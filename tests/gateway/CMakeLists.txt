@@ -1,5 +1,6 @@
 # The HTTP server has an executable of its own, because it does not depend on the marketplace.
 resalehub_test(server
+  server/caller_accounts_test.cpp
   server/client_address_test.cpp
   server/frame_validator_test.cpp
   server/http_server_test.cpp

@@ -19,7 +19,8 @@ http_method method_of(const std::string& name) {
 }
 
 received_response to_received(const http_response& response) {
-  received_response out{.status = response.status, .text = response.body};
+  received_response out{.status = response.status,
+                        .text = response.body + std::string{response.static_body}};
   for (const auto& [name, value] : response.fields) {
     out.fields.emplace(name, value);
     if (name != "Set-Cookie") continue;
@@ -27,8 +28,8 @@ received_response to_received(const http_response& response) {
     out.cookies[value.substr(0, equals)] = value.substr(equals + 1);
   }
   const bool is_json = response.content_type.find("json") != std::string::npos;
-  if (is_json && !response.body.empty() && !out.fields.contains("Content-Encoding"))
-    out.body = json::parse(response.body);
+  if (is_json && !out.text.empty() && !out.fields.contains("Content-Encoding"))
+    out.body = json::parse(out.text);
   return out;
 }
 

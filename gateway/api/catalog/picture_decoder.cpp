@@ -154,7 +154,7 @@ result<std::shared_ptr<void>> picture_decoder::admit(slot_number owner_slot) {
                                  --counts->total;
                                }};
   const std::size_t uploads_max = set_.pictures_queue;
-  if (of_node > uploads_max || of_person > (uploads_max + 3) / 4) return too_many_uploads_problem();
+  if (of_node + of_person > uploads_max + 1) return too_many_uploads_problem();
   return permit;
 }
 

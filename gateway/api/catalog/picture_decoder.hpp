@@ -40,8 +40,8 @@ class picture_decoder {
   explicit picture_decoder(const options& set)
       : set_(set), threads_(set.pictures_threads, set.pictures_queue) {}
 
-  /// Counts an upload until the result is destroyed. Fails with `overloaded` if the node has too
-  /// many. One person gets a quarter of them, so that a slow sender cannot keep all others out.
+  /// Counts a received upload until the result is destroyed. Fails with `overloaded` if its owner
+  /// has as many places as are free, so that the owners with the most give way first.
   result<std::shared_ptr<void>> admit(slot_number owner_slot);
 
   /// Fails with upload_mismatch, unsupported_media, image_too_large, image_damaged or overloaded.

@@ -112,15 +112,15 @@ result<upload_token> read_upload_token(const gateway_services& shared,
   return token;
 }
 
-result<std::shared_ptr<void>> admit_upload(gateway_services& shared, const http_request& request,
-                                           std::uint64_t bytes) {
+std::optional<problem> check_upload(gateway_services& shared, const http_request& request,
+                                    std::uint64_t bytes) {
   TRY(token, read_upload_token(shared, request));
   if (shared.now() >= token.expires_at)
     return problem{code::forbidden, "This upload address has expired."};
   if (bytes > token.bytes)
     return problem{code::payload_too_large, "The file is larger than the announced " +
                                                 std::to_string(token.bytes) + " bytes."};
-  return shared.pictures->admit(token.id.slot);
+  return std::nullopt;
 }
 
 // -- the file -------------------------------------------------------------------------------------
@@ -147,8 +147,8 @@ handler_result receive_upload(request_context& context) {
   const auto& request = context.request;
   CO_TRY_VOID(context.path_id<picture_id>());
   CO_TRY(token, read_upload_token(context.services(), request));
-  result<std::shared_ptr<void>> permit = request.large_body_permit;
-  if (*permit == nullptr) permit = admit_upload(context.services(), request, request.body.size());
+  CO_TRY_VOID(check_upload(context.services(), request, request.body.size()));
+  const auto permit = context.services().pictures->admit(token.id.slot);  // held until the response
   if (!permit) co_return permit.problem();
   CO_TRY(found, co_await load_picture(context.loop, token.id));
   if (!found.is_open(token.upload)) co_return picture::used_upload_problem();
@@ -230,7 +230,7 @@ api_resource picture_routes() {
                         code::unsupported_media, code::image_too_large, code::image_damaged,
                         code::provider_error},
            .raw_body = picture_body(),
-           .admit_large_body = admit_upload},
+           .check_large_body = check_upload},
           {.at = {post, "/v1/uploads/{id}/complete"},
            .summary = "Completes an upload and returns its picture.",
            .description =

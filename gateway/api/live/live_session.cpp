@@ -178,6 +178,7 @@ task<result<websocket_accepted>> accept_live_connection(request_context& context
   auto connection = std::make_shared<live_connection>(context.loop, claims);
   websocket_accepted out;
   out.session = std::make_unique<live_session>(std::move(connection));
+  out.user = to_text(claims.user);
   if (names_protocol) out.subprotocol = live_subprotocol;
   co_return out;
 }

@@ -53,7 +53,7 @@ handler_result read_openapi(request_context& context) {
   static const std::string gzipped = gzip_whole(document);
   const bool is_gzipped = accepts_gzip(context.request);
   http_response out;
-  out.body = is_gzipped ? gzipped : document;
+  out.static_body = is_gzipped ? gzipped : document;
   if (is_gzipped) out.fields.emplace_back("Content-Encoding", "gzip");
   out.fields.emplace_back("Vary", "Accept-Encoding");
   out.fields.emplace_back("Cache-Control", "public, max-age=300");

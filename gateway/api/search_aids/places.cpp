@@ -87,17 +87,9 @@ std::optional<problem> check_places_token(const gateway_services& shared,
   return no_resource_problem();
 }
 
-/// On the admin listener, the dispatcher has checked the admin token.
-result<std::shared_ptr<void>> admit_places_file(gateway_services&, const http_request&,
-                                                std::uint64_t bytes) {
-  return std::shared_ptr<void>{std::make_shared<std::uint64_t>(bytes)};
-}
-
-result<std::shared_ptr<void>> admit_places_upload(gateway_services& shared,
-                                                  const http_request& request,
-                                                  std::uint64_t bytes) {
-  TRY_VOID(check_places_token(shared, request));
-  return admit_places_file(shared, request, bytes);
+std::optional<problem> check_places_upload(gateway_services& shared, const http_request& request,
+                                           std::uint64_t /*bytes*/) {
+  return check_places_token(shared, request);
 }
 
 handler_result load_places_file(request_context& context) {
@@ -122,7 +114,7 @@ route place_countries_route(std::string_view pattern) {
           .responses = {json_response_spec<place_country_list>()}};
 }
 
-route load_places_route(std::string_view pattern, decltype(route::admit_large_body) admit) {
+route load_places_route(std::string_view pattern, decltype(route::check_large_body) check_size) {
   return {.at = {http_method::put, pattern},
           .summary = "Replaces the places of the countries in a file.",
           .description =
@@ -135,7 +127,7 @@ route load_places_route(std::string_view pattern, decltype(route::admit_large_bo
           .problems = {code::validation_failed, code::payload_too_large, code::limit_exceeded,
                        code::invalid_transition},
           .raw_body = file_body({"text/plain", "application/zip"}),
-          .admit_large_body = admit};
+          .check_large_body = check_size};
 }
 
 route remove_places_route(std::string_view pattern) {
@@ -181,10 +173,10 @@ api_resource place_routes() {
            .caller = access::administrator,
            .handler = start_places_upload,
            .responses = {json_response_spec<started_places_upload>()}},
-          load_places_route("/v1/admin/places/uploads/{token}", admit_places_upload),
+          load_places_route("/v1/admin/places/uploads/{token}", check_places_upload),
           remove_places_route("/v1/admin/places/countries/{code}"),
           admin_route(place_countries_route("/admin/places/countries")),
-          admin_route(load_places_route("/admin/places", admit_places_file)),
+          admin_route(load_places_route("/admin/places", allow_large_body)),
           admin_route(remove_places_route("/admin/places/countries/{code}")),
       }};
 }

@@ -8,6 +8,7 @@
 #include "gateway/routing/admission/pressure.hpp"
 #include "gateway/routing/loop_state.hpp"
 #include "gateway/server/await_callback.hpp"
+#include "gateway/server/caller_accounts.hpp"
 
 namespace resalehub {
 namespace {
@@ -49,7 +50,10 @@ admission_metrics::admission_metrics() {
 }
 
 admission_permit::~admission_permit() {
-  for (const auto& gate : entered_) gate->leave();
+  for (const auto& gate : entered_) {
+    if (caller_ != 0) gate->charge(caller_, began_us_);
+    gate->leave();
+  }
 }
 
 /// The gates of one loop. It adjusts them to the delays of their resources.
@@ -104,6 +108,7 @@ class admission_control::gates {
   watched_resource node;
   bool has_other_gates = false;
   bool has_timer = false;
+  shortage_log log;
 
  private:
   using timer_type =
@@ -220,6 +225,10 @@ task<std::optional<problem>> admission_control::pass_gates(const http_request& r
     std::optional<milliseconds> retry_after;
     if (!one.gate->try_enter()) {
       retry_after = one.gate->judge(claim);
+      if (claim.urgency == urgency::excess && one.gate->is_large_user(claim.caller))
+        gates_->log.write(traits.user ? to_text(*traits.user) : client_limit_key(request),
+                          name_of(one.cause), claim.arrived_at,
+                          *shared.options.set->log_personal_data);
       const callback_starter enqueue = [&](std::function<void()> resume) {
         one.gate->enqueue(claim, [&retry_after, resume = std::move(resume)](auto outcome) {
           retry_after = outcome;
@@ -239,6 +248,8 @@ task<std::optional<problem>> admission_control::pass_gates(const http_request& r
     }
     permit.entered_.push_back(one.gate);
   }
+  permit.caller_ = claim.caller;
+  permit.began_us_ = gates_->clock().monotonic_us();
   co_return std::nullopt;
 }
 

@@ -31,6 +31,8 @@ class admission_permit {
  private:
   friend class admission_control;
   gate_list entered_;
+  std::uint64_t caller_ = 0;  ///< 0 if no gate was busy: then the request is not charged
+  std::int64_t began_us_ = 0;
 };
 
 class admission_control {

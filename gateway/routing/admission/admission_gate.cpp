@@ -12,6 +12,8 @@ constexpr milliseconds shedding_time{2000};
 /// After a pause, the limit changes as if only this time had passed.
 constexpr double adjusted_s_max = 0.1;
 constexpr double admission_rate_window_s = 0.5;
+/// A caller who keeps half a place busy comes up to this usage.
+constexpr std::int64_t large_usage_us_min = 1'000'000;
 
 }  // namespace
 
@@ -47,8 +49,9 @@ std::optional<milliseconds> admission_gate::judge(admission_claim& claim) {
       !(take_share(claim.urgency, claim.caller, finishing_share_per_s) &&
         take_share(claim.urgency, claim.subject, share_per_s)))
     claim.urgency = urgency::usual;
-  if (claim.urgency == urgency::usual && !(take_share(claim.urgency, claim.caller, share_per_s) &&
-                                           take_share(claim.urgency, claim.subject, share_per_s)))
+  if (claim.urgency == urgency::usual &&
+      (is_large_user(claim.caller) || !take_share(claim.urgency, claim.caller, share_per_s) ||
+       !take_share(claim.urgency, claim.subject, share_per_s)))
     claim.urgency = urgency::excess;
   auto& queue = queue_of(claim.urgency);
   if (queue.is_shedding(clock_.steady_now()) &&
@@ -69,6 +72,31 @@ void admission_gate::leave() {
   --running_;
   ++finished_;
   admit_waiting();
+}
+
+void admission_gate::charge(std::uint64_t caller, std::int64_t began_us) {
+  const auto running_us = clock_.monotonic_us() - began_us;
+  fade_usage();
+  usage_us_[caller] += running_us;
+  total_usage_us_ += running_us;
+}
+
+bool admission_gate::is_large_user(std::uint64_t caller) {
+  fade_usage();
+  const auto found = usage_us_.find(caller);
+  return found != usage_us_.end() &&
+         found->second > std::max(large_usage_us_min, total_usage_us_ / 8);
+}
+
+void admission_gate::fade_usage() {
+  const auto now = clock_.steady_now();
+  const auto halvings = std::min<std::int64_t>((now - faded_at_).count() / 1000, 62);
+  if (halvings <= 0) return;
+  faded_at_ = now;
+  total_usage_us_ >>= halvings;
+  for (auto& [caller, used_us] : usage_us_) used_us >>= halvings;
+  boost::unordered::erase_if(usage_us_,
+                             [](const auto& one) { return one.second < large_usage_us_min / 10; });
 }
 
 bool admission_gate::take_share(urgency which, std::uint64_t hash, std::uint8_t share) {

@@ -43,11 +43,17 @@ class admission_gate {
 
   /// Returns true if a request may run at once. It must `leave` afterwards.
   bool try_enter();
-  /// For a request that could not enter: lowers its urgency if it exceeds a share. Returns the time
-  /// after which it should come back if it may not wait. Otherwise call `enqueue`.
+  /// For a request that could not enter: lowers its urgency if it exceeds a share, or if its caller
+  /// is a large user. Returns the time after which it should come back if it may not wait.
+  /// Otherwise call `enqueue`.
   std::optional<milliseconds> judge(admission_claim& claim);
   void enqueue(const admission_claim& claim, callback then);
   void leave();
+  /// Notes that a request of this caller has run from `began_us` until now.
+  void charge(std::uint64_t caller, std::int64_t began_us);
+  /// Returns true if the caller's recent requests have kept the gate from others: they have taken
+  /// more than an eighth of its time, and more than half a place.
+  bool is_large_user(std::uint64_t caller);
 
   /// Call this every few hundredths of a second while requests arrive or wait. `pressure` is the
   /// delay of the resource, divided by the delay that it should have.
@@ -79,6 +85,7 @@ class admission_gate {
 
   urgency_queue& queue_of(urgency which);
   bool take_share(urgency which, std::uint64_t hash, std::uint8_t share);
+  void fade_usage();
   callback take_oldest(urgency_queue& queue);
   milliseconds refuse(urgency_queue& queue);
   void refuse_overdue(urgency_queue& queue);
@@ -98,6 +105,10 @@ class admission_gate {
   /// The used shares, by the hash of urgency and caller, and by that of urgency and subject.
   boost::unordered_flat_map<std::uint64_t, std::uint8_t> shares_;
   steady_instant shares_end_at_ = {};
+  /// The running times of recent requests, by caller. They are halved every second.
+  boost::unordered_flat_map<std::uint64_t, std::int64_t> usage_us_;
+  std::int64_t total_usage_us_ = 0;
+  steady_instant faded_at_ = {};
 };
 
 }  // namespace resalehub

@@ -25,14 +25,14 @@ class modelled_resource final : private clock_port {
   explicit modelled_resource(std::int64_t per_s, milliseconds afterwards = {})
       : cost_us_(1'000'000 / per_s), afterwards_us_(afterwards.count() * 1000) {}
 
-  void send(gate_outcomes& into, admission_claim claim = {}) {
+  void send(gate_outcomes& into, admission_claim claim = {}, std::int64_t weight = 1) {
     claim.arrived_at = steady_now();
-    const auto then = [this, &into, claim](std::optional<milliseconds> retry_after) {
+    const auto then = [this, &into, claim, weight](std::optional<milliseconds> retry_after) {
       if (retry_after) return into.retry_afters.push_back(*retry_after);
       ++into.served;
       into.longest_wait = std::max(into.longest_wait, steady_now() - claim.arrived_at);
-      free_at_us_ = std::max(free_at_us_, now_us_) + cost_us_;
-      ends_us_.insert(free_at_us_ + afterwards_us_);
+      free_at_us_ = std::max(free_at_us_, now_us_) + cost_us_ * weight;
+      ends_us_.insert({free_at_us_ + afterwards_us_, claim.caller, now_us_});
     };
     if (gate.try_enter()) then(std::nullopt);
     else if (const auto refusal = gate.judge(claim)) then(refusal);
@@ -44,8 +44,9 @@ class modelled_resource final : private clock_port {
       milliseconds time, const std::function<void()>& each_ms = [] {}) {
     for (; time > 0ms; --time) {
       now_us_ += 1000;
-      while (!ends_us_.empty() && *ends_us_.begin() <= now_us_) {
-        ends_us_.erase(ends_us_.begin());
+      while (!ends_us_.empty() && std::get<0>(*ends_us_.begin()) <= now_us_) {
+        const auto [end_us, caller, began_us] = ends_us_.extract(ends_us_.begin()).value();
+        if (caller != 0) gate.charge(caller, began_us);
         gate.leave();
       }
       if (now_us_ % 25'000 == 0) gate.adjust(static_cast<double>(delay().count()) / 10);
@@ -69,7 +70,7 @@ class modelled_resource final : private clock_port {
 
   const std::int64_t cost_us_, afterwards_us_;
   std::int64_t now_us_ = 1'000'000, free_at_us_ = 0;
-  std::multiset<std::int64_t> ends_us_;
+  std::multiset<std::tuple<std::int64_t, std::uint64_t, std::int64_t>> ends_us_;
   std::deque<gate_outcomes> kept_;
 
  public:
@@ -113,6 +114,20 @@ TEST_CASE("the time to come back grows with the crowd", "[admission]") {
   CHECK(last_retry_after(3) >= admission_gate::retry_after_min);
   CHECK(last_retry_after(6) > last_retry_after(4) + 2s);
   CHECK(last_retry_after(40) == admission_gate::retry_after_max);
+}
+
+TEST_CASE("a caller with few but costly requests waits behind the others", "[admission]") {
+  modelled_resource search{1000};
+  gate_outcomes costly, visitors;
+  std::uint64_t now_ms = 0;
+  const auto offer = [&] {
+    if (++now_ms % 50 == 0) search.send(costly, {.caller = 1}, 100);  // twice the capacity
+    if (now_ms > 20'000 && now_ms % 500 == 0) search.send(visitors, {.caller = now_ms});
+  };
+  search.run_for(35s, offer);
+  CHECK(visitors.retry_afters.empty());
+  CHECK(visitors.longest_wait <= 200ms);
+  CHECK(costly.served > 300);
 }
 
 TEST_CASE("finishing goes before new work, and that before crawlers", "[admission]") {

@@ -96,6 +96,10 @@ class test_application final : public http_application {
     if (request.path == "/nothing") co_return http_response{.status = 204};
     if (request.path == "/secret") co_return http_response{.status = 401};
     if (request.path == "/big") co_return http_response{.body = std::string(8'000'000, 'b')};
+    if (request.path == "/static") {
+      static const std::string shared(1'000'000, 's');
+      co_return http_response{.static_body = shared};
+    }
     if (request.path == "/stream")
       co_return http_response{.stream =
                                   std::make_shared<one_part_stream>(request.query == "fails")};

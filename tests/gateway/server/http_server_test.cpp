@@ -130,6 +130,26 @@ TEST_CASE("a slowly sent body is refused by its rate") {
   CHECK(world.application.handled == 0);
 }
 
+TEST_CASE("a fast start of a body does not buy a long silence") {
+  http_server_fixture world;
+  raw_client client(world.port);
+  client.send(post("Content-Length: 1000000\r\n", std::string(999'999, 'x')));
+  const auto sent_us = world.clock.monotonic_us();
+  CHECK(status_of(response_after(world, client, seconds(16))) == 408);
+  CHECK(world.clock.monotonic_us() - sent_us < 300'000'000);  // the average would allow 976 s
+}
+
+TEST_CASE("a static body keeps its place among pipelined responses") {
+  http_server_fixture world;
+  raw_client client(world.port);
+  client.send(get_request("/now?1") + get_request("/static") + "HEAD /static HTTP/1.1\r\n" + host +
+              "\r\n" + get_request("/now?2"));
+  CHECK(client.read_response().ends_with("now 1"));
+  CHECK(client.read_response().ends_with("\r\n\r\n" + std::string(1'000'000, 's')));
+  CHECK(contains(client.read_response(false), "\r\nContent-Length: 1000000\r\n"));
+  CHECK(client.read_response().starts_with("HTTP/1.1 200"));
+}
+
 TEST_CASE("an idle connection is closed without a response") {
   http_server_fixture world;
   raw_client client(world.port);
@@ -138,20 +158,21 @@ TEST_CASE("an idle connection is closed without a response") {
   CHECK(response_after(world, client, seconds(31)).empty());
 }
 
-TEST_CASE("a client that does not read is disconnected after ten seconds") {
+TEST_CASE("a client that does not read is disconnected after a minute") {
   http_server_fixture world;
   raw_client client(world.port);
   client.send(get_request("/big"));
   client.read_bytes(10);  // the rest does not fit into the socket buffers
-  world.clock.advance(seconds(11));
-  while (world.server.metrics().write_timeouts == 0) std::this_thread::yield();
+  while (world.server.metrics().write_timeouts == 0) {
+    world.clock.advance(seconds(61));
+    std::this_thread::yield();
+  }
   CHECK(client.read_to_end().size() < 8'000'000);
 }
 
 TEST_CASE("a connection over the limit gets an error response") {
   auto limits = testing::standard_limits();
-  SECTION("in total") { limits.connections = 2; }
-  SECTION("per address") { limits.connections_per_address = 2; }
+  limits.connections = 2;
   http_server_fixture world(limits);
   raw_client first(world.port), second(world.port);
   first.send(get_request("/now"));

@@ -74,7 +74,7 @@ def test_a_direct_address_takes_one_file_once(bucket, seller_with):
 
 
 def test_a_direct_upload_counts_against_the_limit_while_it_is_read(bucket, seller_with):
-    seller = seller_with("s3_direct", {"pictures.queue": 4})  # one upload for each person
+    seller = seller_with("s3_direct", {"pictures.queue": 2})  # one upload for each person
     files = (FILE, encode(photograph(1)))
     first, second = (start_upload(seller, file) for file in files)
     for started, file in zip((first, second), files):

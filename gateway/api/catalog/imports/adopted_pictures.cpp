@@ -49,11 +49,6 @@ handler_result download_adopted_picture(request_context& context,
 }
 
 /// The dispatcher has checked the admin token, and the listener the size.
-result<std::shared_ptr<void>> admit_adopted_picture(gateway_services&, const http_request&,
-                                                    std::uint64_t bytes) {
-  return std::shared_ptr<void>{std::make_shared<std::uint64_t>(bytes)};
-}
-
 route complete_adoption_route(route row) {
   row.responses = {json_response_spec<adopted_picture>()};
   row.problems = {code::not_found,         code::validation_failed, code::payload_too_large,
@@ -74,7 +69,7 @@ route adopted_picture_route() {
                        .description = "The picture's owner. Without it, nothing is stored."}},
        .handler = receive_adopted_picture,
        .raw_body = picture_body(),
-       .admit_large_body = admit_adopted_picture});
+       .check_large_body = allow_large_body});
 }
 
 route adopted_download_route() {

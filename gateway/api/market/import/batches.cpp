@@ -137,11 +137,11 @@ handler_result start_market_import(request_context& context) {
   co_return co_await check_batch(context);
 }
 
-result<std::shared_ptr<void>> admit_batch(gateway_services&, const http_request&,
-                                          std::uint64_t bytes) {
+std::optional<problem> check_batch_size(gateway_services&, const http_request&,
+                                        std::uint64_t bytes) {
   if (bytes > batch_bytes_max)
     return problem{code::payload_too_large, "A batch has at most 8 MiB."};
-  return std::shared_ptr<void>{std::make_shared<std::uint64_t>(bytes)};
+  return std::nullopt;
 }
 
 route batch_route(std::string_view path, std::string_view summary, request_handler handler) {
@@ -157,7 +157,7 @@ route batch_route(std::string_view path, std::string_view summary, request_handl
                       .example = "MessagePack"}},
        .problems = {code::malformed_request, code::payload_too_large, code::invalid_transition},
        .raw_body = file_body(),
-       .admit_large_body = admit_batch,
+       .check_large_body = check_batch_size,
        // The audit log has the start of an import, not each of its records.
        .is_routine = path != start_import_path});
 }
