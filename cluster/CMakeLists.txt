@@ -48,6 +48,7 @@ add_library(resalehub_cluster STATIC
   node/health/injected_faults.cpp
   node/health/link_meter.cpp
   node/health/other_clusters.cpp
+  node/health/outage_causes.cpp
   node/health/outage_watch.cpp
   node/health/probation.cpp
   node/health/replica_comparison.cpp

@@ -10,6 +10,7 @@
 #include "cluster/node/controller_actor.hpp"
 #include "cluster/node/format_gate.hpp"
 #include "cluster/node/forwarding_actor.hpp"
+#include "cluster/node/health/outage_causes.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/node/partition_actor.hpp"
@@ -181,34 +182,12 @@ std::string node_actors::describe_outage() const {
   auto sentence = own.sentence + (own.sentence.ends_with('.') ? "" : ".");
   if (own.cause == ailment::hanging_disk) return sentence + " Check its disk.";
   if (own.cause == ailment::wrong_clock || context_.turns_clients_away) return sentence;
-  auto outage = describe_missing_leaders();
-  if (context_.counters.stalled_leaders > 0)
-    outage =
-        "This node leads partitions whose changes no majority stores. `resalehub ctl replicas` "
-        "shows which nodes are behind: check their disks and logs.";
+  std::string outage;
+  if (context_.counters.stalled_leaders > 0) outage = describe_stalled_leader(*known);
+  else if (context_.partitions_with_leader < context_.map.count())
+    outage = describe_missing_leaders(*known);
   if (own.cause == ailment::none || own.cause == ailment::indexing) return outage;
   return outage.empty() ? sentence : sentence + " " + outage;
-}
-
-std::string node_actors::describe_missing_leaders() const {
-  if (context_.partitions_with_leader >= context_.map.count()) return {};
-  const auto known = health();
-  std::string missing;
-  bool is_any_running = false;
-  for (const auto& link : known->own().links) {
-    if (link.is_up) continue;
-    missing += (missing.empty() ? "" : ", ") + known->names.at(link.peer);
-    is_any_running = is_any_running || known->nodes.contains(link.peer);
-  }
-  if (missing.empty()) return "Some partitions have no leader yet.";
-  if (is_any_running)
-    return "This node cannot reach the leaders of some partitions, although other nodes can. "
-           "Check the network between it and " +
-           missing + ".";
-  return "Some partitions have no leader, and this node cannot reach " + missing +
-         ". Start those nodes, or list their new addresses in the option join. If they run, check "
-         "the network. If a majority is lost for good, stop this node and run `resalehub cluster "
-         "recover`.";
 }
 
 void node_actors::set_disk_space_level(disk_space_level now) {

@@ -92,7 +92,6 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   };
   queue_lengths partition_queue_lengths() const;
   void send_ticks();
-  std::string describe_missing_leaders() const;
 
   node_context context_;
   peer_intake intake_{context_};

@@ -24,8 +24,8 @@ groups:
           summary: "The node cannot reach {{ $labels.peer }}."
           action: >-
             Start that node, or list its new address in the option join. If it is lost, run
-            `ctl remove NODE --dead`. If a majority is lost for good, `ctl` cannot work: stop this
-            node and run `resalehub cluster recover`.
+            `ctl remove NODE --dead`. If the market is down, `/readyz` names the cause and the
+            next step.
       - alert: NodeSick
         expr: resalehub_node_unwell{cause=~".*_disk|.*_link|stalling"} > 0
         for: 1m
