@@ -50,9 +50,11 @@ class listing_index {
   void use_settings(settings_pointer settings);
   const settings_pointer& settings() const { return field_words_.settings(); }
   /// Searches the listings of these partitions. Calls `read` for each hit that needs JSON.
-  /// `slots` may limit each of the partitions to a range.
+  /// `slots` may limit each of the partitions to a range. `postings_read` gets a measure of the
+  /// work that the words have caused.
   results search(const request& wanted, const partition_list& partitions,
-                 const document_reader& read, const std::vector<slot_range>& slots = {}) const;
+                 const document_reader& read, const std::vector<slot_range>& slots = {},
+                 std::size_t* postings_read = nullptr) const;
 
   /// Returns true if the index has this listing with its attributes, its fields and all its words.
   bool contains(keys::partition_number partition, const document& listing);

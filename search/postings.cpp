@@ -81,12 +81,16 @@ std::span<const std::uint32_t> postings::decode(std::size_t block, block_numbers
   return {into.data(), end};
 }
 
-bool postings::contains(std::uint32_t number) const {
+std::size_t postings::block_of(std::uint32_t number) const {
   std::size_t block = 0;
   for (auto left = block_count(); left > 1; left -= left / 2)
     block += first_of(block + left / 2) <= number ? left / 2 : 0;
+  return block;
+}
+
+bool postings::contains(std::uint32_t number) const {
   block_numbers numbers;  // NOLINT(*-member-init): `decode` fills it
-  return !empty() && std::ranges::count(decode(block, numbers), number) > 0;
+  return !empty() && std::ranges::count(decode(block_of(number), numbers), number) > 0;
 }
 
 }  // namespace resalehub::search

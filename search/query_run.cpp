@@ -46,10 +46,9 @@ class listing_index::query_run {
   }
 
   results find_hits(const document_reader& read) {
-    const auto candidates = find_candidates();
-    if (wanted_.words == word_mode::partial) collect_partial_matches();
-    else if (candidates) collect_matches(*candidates);
-    else collect_from_all_entries();
+    std::optional<std::vector<candidate>> candidates;
+    if (const auto blocks = blocks_per_window()) collect_from_newest_windows(*blocks);
+    else candidates = collect_from_window();
     results found;
     if (wanted_.words == word_mode::approximate) {
       found.word_counts = words_.count_words();
@@ -87,6 +86,8 @@ class listing_index::query_run {
     for (auto& word : most_frequent(all, wanted_.limit)) found.completions.insert(std::move(word));
     return found;
   }
+
+  std::size_t postings_read() const { return words_.postings_read(); }
 
  private:
   static constexpr std::ptrdiff_t prefetch_distance = 32;
@@ -216,6 +217,89 @@ class listing_index::query_run {
     candidates.resize(kept - candidates.data());
   }
 
+  /// Returns the result of `find_candidates`.
+  std::optional<std::vector<candidate>> collect_from_window() {
+    auto candidates = find_candidates();
+    if (wanted_.words == word_mode::partial) {
+      if (wanted_.sort == sort_order::relevance) collect_partial_matches();
+      else collect_partial_matches_without_scores();
+    } else if (candidates) {
+      collect_matches(*candidates);
+    } else {
+      collect_from_all_entries();
+    }
+    return candidates;
+  }
+
+  /// Returns nothing if the search needs all its matches, or has so few candidates that dividing
+  /// the entries into windows would cost more than it saves.
+  std::optional<std::size_t> blocks_per_window() const {
+    constexpr std::size_t postings_per_window = 1024;
+    const bool has_paid_places =
+        wanted_.auction_seed && (!index_.featured_.empty() || !index_.bids_.empty());
+    if (wanted_.sort != sort_order::last_published || wanted_.with_counts || has_paid_places ||
+        wanted_.words == word_mode::optional || query_.word_count == 0)
+      return std::nullopt;
+    const bool is_partial = wanted_.words == word_mode::partial;
+    std::size_t read = is_partial ? 0 : SIZE_MAX;
+    for (std::size_t word = 0; word < query_.word_count; ++word) {
+      const auto count = count_postings(words_.postings_of(word));
+      read = is_partial ? read + count : std::min(read, count);
+    }
+    const auto windows = std::min(read, index_.entries_.size()) / postings_per_window;
+    if (windows < 2) return std::nullopt;
+    return (index_.latest_in_block_.size() + windows - 1) / windows;
+  }
+
+  /// Searches one window of entries after the other, beginning with the one that has the newest
+  /// listing, until the rest is too old for the page.
+  void collect_from_newest_windows(std::size_t blocks) {
+    const auto& latest = index_.latest_in_block_;
+    std::vector<std::size_t> newest_blocks;  // one of each window
+    for (std::size_t first = 0; first < latest.size(); first += blocks) {
+      const auto part = std::span{latest}.subspan(first, std::min(blocks, latest.size() - first));
+      newest_blocks.push_back(first + (std::ranges::max_element(part) - part.begin()));
+    }
+    std::ranges::sort(newest_blocks, std::greater{},
+                      [&](std::size_t block) { return latest[block].unix_ms; });
+    for (const auto block : newest_blocks) {
+      if (is_after_page(block, 0)) return;
+      const auto first = block / blocks * blocks * block_entries;
+      const auto end = std::min(first + blocks * block_entries, index_.entries_.size());
+      words_.move_window(
+          {.first = static_cast<std::uint32_t>(first), .end = static_cast<std::uint32_t>(end)});
+      // A mixed page repeats its search without the sellers who have had their share.
+      for (const auto& [seller, after] : after_by_seller_)
+        if (const auto own = index_.sellers_.find(seller); !after && own != index_.sellers_.end())
+          words_.leave_out(own->second);
+      if (words_.has_entries_left()) collect_from_window();
+    }
+  }
+
+  /// Without scores, no word's postings can be skipped, so all candidates are taken at once. Each
+  /// match has one of the heaviest words.
+  void collect_partial_matches_without_scores() {
+    const auto& scores = words_.scores();
+    alternatives heaviest;
+    auto left = query_.all_words();
+    for (const auto word : words_sorted_by([&](std::size_t n) { return -scores.share_of(n); })) {
+      if (!scores.is_most_of_query(left)) break;
+      std::ranges::copy(words_.postings_of(word), std::back_inserter(heaviest));
+      left &= static_cast<word_set>(~(1U << word));
+    }
+    auto candidates = words_.take_candidates(heaviest, std::nullopt);
+    keep_accepted_by_fields(candidates);
+    words_.mark_words(candidates);
+    keep_partial_matches(candidates);
+    collect_matches(candidates);
+  }
+
+  void keep_partial_matches(std::vector<candidate>& candidates) const {
+    std::erase_if(candidates, [&](const candidate& one) {
+      return one.words() == query_.all_words() || !words_.scores().is_most_of_query(one.words());
+    });
+  }
+
   /// Takes the entries of one word after the other, beginning with the heaviest, and the titles
   /// before the descriptions. An entry of a later word thus lacks the earlier ones. Usually the
   /// page is soon so good that the long postings of the common words need not be read.
@@ -239,9 +323,7 @@ class listing_index::query_run {
         auto candidates = words_.take_candidates(group, *word);
         keep_accepted_by_fields(candidates);
         for (const auto later : later_words) words_.add_word(later, false, candidates);
-        std::erase_if(candidates, [&](const candidate& one) {
-          return one.words() == query_.all_words() || !scores.is_most_of_query(one.words());
-        });
+        keep_partial_matches(candidates);
         collect_matches(candidates);
       }
       left &= static_cast<word_set>(~(1U << *word));
@@ -475,13 +557,17 @@ class listing_index::query_run {
 };
 
 results listing_index::search(const request& wanted, const partition_list& partitions,
-                              const document_reader& read,
-                              const std::vector<slot_range>& slots) const {
+                              const document_reader& read, const std::vector<slot_range>& slots,
+                              std::size_t* postings_read) const {
   constexpr std::size_t completed_bytes_min = 2;
   const auto& typed = wanted.criteria.q;
   const std::string_view text = typed ? std::string_view{typed->value} : "";
-  if (wanted.words != word_mode::complete)
-    return query_run{*this, wanted, text, partitions, slots}.find_hits(read);
+  if (wanted.words != word_mode::complete) {
+    query_run run{*this, wanted, text, partitions, slots};
+    auto found = run.find_hits(read);
+    if (postings_read != nullptr) *postings_read = run.postings_read();
+    return found;
+  }
   const auto words = split_words(text, query_words_max);
   if (words.empty()) return {};
   const auto prefix = spelling_of(words.back());

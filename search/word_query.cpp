@@ -8,20 +8,6 @@
 namespace resalehub::search {
 namespace {
 
-/// Gives the candidates that are in the list its points. Other entries may get them too.
-void set_points(const scored_postings& list, std::span<const candidate> candidates,
-                std::span<std::uint8_t> points) {
-  constexpr std::size_t postings_per_binary_search = 64;  // about the same time
-  const auto set = [points = points.data(), value = static_cast<std::uint8_t>(list.points)](
-                       std::uint32_t number) { points[number] = value; };
-  if (list.entries->size() < postings_per_binary_search * candidates.size()) {
-    list.entries->for_each(set);
-  } else {
-    for (const auto& one : candidates)
-      if (list.entries->contains(one.number)) set(one.number);
-  }
-}
-
 /// Returns `candidate::marks` with a further word that has these points.
 [[gnu::always_inline]] inline std::uint16_t add_marks(unsigned marks, std::size_t word,
                                                       int points) {
@@ -148,11 +134,22 @@ std::vector<std::uint64_t> word_query::count_words() const {
 
 // -- scoring --------------------------------------------------------------------------------------
 
+void word_query::leave_out(const postings& entries) {
+  is_taken_.resize(entry_count_);
+  entries.for_each_in(
+      window_, [is_taken = is_taken_.data()](std::uint32_t number) { is_taken[number] = 1; });
+}
+
+bool word_query::has_entries_left() const {
+  return is_taken_.empty() ||
+         std::ranges::contains(std::span{is_taken_}.subspan(window_.first, window_.size()), 0);
+}
+
 std::vector<candidate> word_query::take_candidates(std::span<const scored_postings> lists,
                                                    std::optional<std::size_t> word) {
   if (lists.empty()) return {};
   is_taken_.resize(entry_count_);
-  std::vector<candidate> taken(std::min(count_postings(lists), entry_count_) + 1);
+  std::vector<candidate> taken(std::min(count_postings(lists), window_.size()) + 1);
   auto* end = taken.data();
   for (const auto& list : lists) {
     auto* first = end;
@@ -161,8 +158,8 @@ std::vector<candidate> word_query::take_candidates(std::span<const scored_postin
     const auto marks = add_marks(0, word.value_or(0), word ? list.points : 0);
     // Write every entry and advance only for a new one, which avoids an unpredictable branch.
     // The extra element of `taken` takes the last write.
-    list.entries->for_each(
-        [&end, is_taken = is_taken_.data(), points, marks](std::uint32_t number) {
+    postings_read_ += list.entries->for_each_in(
+        window_, [&end, is_taken = is_taken_.data(), points, marks](std::uint32_t number) {
           *end = {.number = number, .word_points = points, .marks = marks};
           end += 1 - std::exchange(is_taken[number], 1);
         });
@@ -172,14 +169,29 @@ std::vector<candidate> word_query::take_candidates(std::span<const scored_postin
   return taken;
 }
 
+void word_query::visit_candidates(const postings& list, std::span<const candidate> candidates,
+                                  auto visit) {
+  constexpr std::size_t postings_per_binary_search = 64;  // about the same time
+  const auto searching = postings_per_binary_search * candidates.size();
+  if (list.size() * window_.size() / entry_count_ < searching) {
+    postings_read_ += list.for_each_in(window_, visit);
+    return;
+  }
+  postings_read_ += searching;
+  for (const auto& one : candidates)
+    if (list.contains(one.number)) visit(one.number);
+}
+
 void word_query::add_word(std::size_t word, bool is_required, std::vector<candidate>& candidates) {
   if (candidates.empty()) return;
   if (!points_) points_ = std::make_unique_for_overwrite<std::uint8_t[]>(entry_count_);
   const std::span points{points_.get(), entry_count_};
   for (const auto& one : candidates) points[one.number] = 0;
   const auto& lists = by_word_[word];
-  for (auto list = lists.rbegin(); list != lists.rend(); ++list)
-    set_points(*list, candidates, points);
+  for (const auto& list : std::views::reverse(lists))
+    visit_candidates(*list.entries, candidates,
+                     [by_entry = points.data(), value = static_cast<std::uint8_t>(list.points)](
+                         std::uint32_t number) { by_entry[number] = value; });
   const auto share = scorer_.share_of(word);
   std::size_t kept = 0;
   for (const auto one : candidates) {
@@ -190,6 +202,19 @@ void word_query::add_word(std::size_t word, bool is_required, std::vector<candid
     kept += static_cast<std::size_t>(found > 0 || !is_required);
   }
   candidates.resize(kept);
+}
+
+void word_query::mark_words(std::vector<candidate>& candidates) {
+  if (candidates.empty()) return;
+  std::vector<word_set> words(window_.size());
+  for (std::size_t word = 0; word < by_word_.size(); ++word) {
+    const auto mark = [in_window = words.data(), first = window_.first,
+                       bit = static_cast<word_set>(1U << word)](std::uint32_t number) {
+      in_window[number - first] |= bit;
+    };
+    for (const auto& list : by_word_[word]) visit_candidates(*list.entries, candidates, mark);
+  }
+  for (auto& one : candidates) one.marks = words[one.number - window_.first];
 }
 
 int word_query::points_for_order(const candidate& found) const {

@@ -54,6 +54,12 @@ class word_query {
   /// See `results::word_counts`.
   std::vector<std::uint64_t> count_words() const;
 
+  /// Limits the following candidates to these entries. At first, the window has all entries.
+  void move_window(entry_range window) { window_ = window; }
+  /// Keeps those of the entries that are in the window from becoming candidates.
+  void leave_out(const postings& entries);
+  /// Returns false if no entry of the window can become a candidate any more.
+  bool has_entries_left() const;
   /// Returns each entry of the lists that no earlier call has returned. The best and newest entries
   /// come first: they fill the page, so most others need no rank. They get points for `word`, if
   /// there is one.
@@ -61,7 +67,11 @@ class word_query {
                                          std::optional<std::size_t> word);
   /// Adds the points for a word. If it is required, removes the candidates without it.
   void add_word(std::size_t word, bool is_required, std::vector<candidate>& candidates);
+  /// Sets the `words` of the candidates, without points. It reads each list once.
+  void mark_words(std::vector<candidate>& candidates);
   int points_for_order(const candidate& found) const;
+  /// Returns how many postings were read to find and score the candidates.
+  std::size_t postings_read() const { return postings_read_; }
 
  private:
   /// A reading, each of whose words stands for these words of the dictionary.
@@ -74,6 +84,9 @@ class word_query {
   void add_reading(const reading& one, const dictionary& words);
   void add_phrase(const found_reading& found, int points);
   void add_compound(const found_reading& found);
+  /// Calls `visit` with each candidate that is in the list, and maybe with other entries of the
+  /// list that are in the window.
+  void visit_candidates(const postings& list, std::span<const candidate> candidates, auto visit);
 
   const title_table& titles_;
   const word_mode mode_;
@@ -83,6 +96,8 @@ class word_query {
   std::forward_list<postings> own_postings_;
   highlighted_words found_words_;
   const std::size_t entry_count_;
+  entry_range window_{.first = 0, .end = static_cast<std::uint32_t>(entry_count_)};
+  std::size_t postings_read_ = 0;
   std::vector<std::uint8_t> is_taken_;  ///< by entry
   /// By entry, and not initialised: only `add_word` knows what is valid.
   std::unique_ptr<std::uint8_t[]> points_;

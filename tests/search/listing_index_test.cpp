@@ -275,6 +275,109 @@ TEST_CASE("merged pages equal a scan while listings change") {
   CHECK(3 * index.dead_entries() <= index.size());
 }
 
+TEST_CASE("postings give the numbers of any range", "[search]") {
+  postings list;
+  for (std::uint32_t number = 5; number < 3000; number += 3) list.append(number);
+  for (std::uint32_t first = 0; first < 3100; first += 97) {
+    const auto end = first + first % 400;
+    std::vector<std::uint32_t> expected;
+    std::vector<std::uint32_t> visited;
+    list.for_each([&](std::uint32_t number) {
+      if (number >= first && number < end) expected.push_back(number);
+    });
+    const auto decoded = list.for_each_in({.first = first, .end = end},
+                                          [&](std::uint32_t number) { visited.push_back(number); });
+    CHECK(visited == expected);
+    CHECK(decoded <= expected.size() + 128);
+  }
+}
+
+/// Three sellers have imported their listings, one after the other. Each listing has about 60 % of
+/// the ten words.
+struct three_sellers {
+  static constexpr std::int64_t size = 24'000;
+  static constexpr std::array words{"red",   "blue",  "green", "small", "large",
+                                    "chair", "table", "lamp",  "oak",   "steel"};
+
+  static user_id seller(std::int64_t number) {
+    return {0, derive_ulid("seller", std::to_string(number))};
+  }
+
+  /// The index gets the listings in the order of `stride`, which has no factor of `size`.
+  explicit three_sellers(std::int64_t stride) {
+    testing::search_samples random{3, 10};
+    for (std::int64_t step = 0; step < size; ++step) {
+      const auto number = step * stride % size;
+      auto one = with_texts(std::to_string(number));
+      one.card.title = "item";
+      for (const auto* word : words)
+        if (random.below(10) < 6) (one.card.title += ' ') += word;
+      one.card.seller_id = seller(3 * number / size);
+      one.card.published_at = {1 + number / 3};
+      one.card.price.amount = random.below(1000);
+      word_count += split_words(one.card.title).size() - 1;
+      index.put(0, one);
+    }
+  }
+
+  /// Returns the postings that the search has read. Its hits must be those of a search that counts,
+  /// and therefore looks at all matches.
+  std::size_t cost_of(request wanted) const {
+    wanted.with_json = false;
+    const auto complete = index.search(wanted, {0}, {});
+    wanted.with_counts = false;
+    std::size_t read = 0;
+    const auto found = index.search(wanted, {0}, {}, {}, &read);
+    CHECK(found.hits == complete.hits);
+    CHECK(found.has_more == complete.has_more);
+    return read;
+  }
+
+  listing_index index;
+  std::size_t word_count = 0;
+  const std::string all_words = "red blue green small large chair table lamp oak steel";
+};
+
+TEST_CASE("a sorted search for many words reads what its page needs") {
+  const three_sellers market{1};
+  request wanted{.criteria = {.q = market.all_words},
+                 .words = word_mode::partial,
+                 .sort = sort_order::last_published};
+  CHECK(market.cost_of(wanted) > 0);
+  // A mixed page leaves out one more seller each time.
+  wanted.after_by_seller.emplace();
+  for (std::int64_t number = 2; number >= 0; --number) {
+    CHECK(market.cost_of(wanted) < market.word_count / 5);
+    (*wanted.after_by_seller)[three_sellers::seller(number)] = "";
+  }
+  CHECK(market.cost_of(wanted) == 0);
+
+  CHECK(market.cost_of({.criteria = {.q = "red oak chair"}, .sort = sort_order::last_published}) <
+        market.word_count / 20);
+  CHECK(market.cost_of({.criteria = {.q = market.all_words},
+                        .words = word_mode::partial,
+                        .sort = sort_order::cheapest}) < 2 * market.word_count);
+}
+
+TEST_CASE("the newest hits do not depend on the order of the entries") {
+  const three_sellers market{GENERATE(1, 7919)};
+  for (const auto mode : {word_mode::exact, word_mode::approximate, word_mode::partial}) {
+    request wanted{
+        .criteria = {.q = mode == word_mode::approximate ? "red oak chaor" : "red oak chair"},
+        .words = mode,
+        .sort = sort_order::last_published,
+        .limit = 100,
+        .with_json = false};
+    for (int page = 0; page < 6; ++page) {
+      CAPTURE(static_cast<int>(mode), page);
+      CHECK(market.cost_of(wanted) > 0);
+      const auto found = market.index.search(wanted, {0}, {});
+      REQUIRE(found.has_more);
+      wanted.after = found.hits.back().key;
+    }
+  }
+}
+
 TEST_CASE("browsing skips no block that has a hit") {
   testing::search_samples samples{2, 10};
   testing::documents_by_id all;
