@@ -277,6 +277,8 @@ task<result<std::vector<listed_row>>> reader::read(loop_state& loop, std::string
   std::vector<listed_row> rows;
   for (auto& [key, value] : merged)
     if (rows.size() < limit) rows.push_back({.key = key, .value = std::move(value)});
+  if (list_ == subject::listings && filter_.seller && rows.size() > point_reads_at_once)
+    CO_TRY_VOID(co_await read_nearby_entries(loop, rows, deadline));
   if (key_indexes_) CO_TRY_VOID(co_await look_up_entries(loop, rows, deadline));
   for (auto& row : rows) {
     if (row.value.empty()) continue;
@@ -304,6 +306,25 @@ task<result<stretch>> reader::read_stretch(const request_context& context, std::
     break;
   }
   co_return out;
+}
+
+/// A seller's listings are in one partition, and those of an import lie close together in its list.
+/// So one scan usually replaces a read for each row. Rows that it does not reach stay empty.
+task<result<done>> reader::read_nearby_entries(loop_state& loop, std::vector<listed_row>& rows,
+                                               steady_instant deadline) const {
+  constexpr std::size_t scanned_per_row = 4;
+  scan range{.index = groups_.front(),
+             .from = rows.front().key,
+             .to = rows.back().key + '\0',
+             .limit = static_cast<std::uint32_t>(scanned_per_row * rows.size()),
+             .slot = filter_.seller->slot,
+             .deadline = deadline};
+  CO_TRY(found, co_await loop.entities->scan_index(std::move(range)));
+  for (auto& row : rows)
+    if (const auto same = std::ranges::lower_bound(found, row.key, {}, &listed_row::key);
+        same != found.end() && same->key == row.key)
+      row.value = std::move(same->value);
+  co_return done{};
 }
 
 task<result<done>> reader::look_up_entries(loop_state& loop, std::vector<listed_row>& rows,

@@ -85,6 +85,8 @@ class reader {
   void choose_key_indexes();
   void add_seller_index(const user_id& seller);
   void add_buyer_index(const user_id& buyer);
+  task<result<done>> read_nearby_entries(loop_state& loop, std::vector<listed_row>& rows,
+                                         steady_instant deadline) const;
   task<result<done>> look_up_entries(loop_state& loop, std::vector<listed_row>& rows,
                                      steady_instant deadline) const;
 
