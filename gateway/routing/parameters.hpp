@@ -34,6 +34,7 @@ struct parameter_spec {
   std::size_t word_characters_max = 200;
   std::size_t times_max = 1;       ///< how often a request may have the parameter
   bool takes_line_breaks = false;  ///< for pasted text: tabs and line ends become spaces
+  bool starts_scan = false;        ///< no index serves this filter, so its request is `background`
 };
 using parameter_specs = std::vector<parameter_spec>;
 

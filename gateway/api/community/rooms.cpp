@@ -305,6 +305,7 @@ api_resource room_routes() {
            .problems = {code::invalid_transition}},
           list_route<room::message>(
               {.at = {get, "/v1/messages"},
+               .urgency = urgency::background,
                .summary = "Searches your conversations, the latest one first.",
                .description = "A page can be short or empty although there is a next one.",
                .parameters = {{.name = "q",

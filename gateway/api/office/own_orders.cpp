@@ -82,7 +82,8 @@ route with_order_filters(route row) {
       {.name = "q",
        .description = "The order's id or its last eight characters, or parts of its titles and of "
                       "the other side's name. A seller also finds it by a `sku`, and by the name "
-                      "in the address. Case and accents are ignored."});
+                      "in the address. Case and accents are ignored.",
+       .starts_scan = true});
   for (const auto& one : staff_list::day_parameters) row.parameters.push_back(one);
   return row;
 }
@@ -111,6 +112,7 @@ std::vector<route> own_order_routes() {
        .responses = {json_response_spec<order_summary>()}},
       with_order_filters(
           {.at = {get, "/v1/me/seller/sales.csv"},
+           .urgency = urgency::background,
            .summary = "Returns your sales as CSV, newest first.",
            .description = "Each line of an order is a record. Only the first one has the amounts "
                           "of the whole order, from `shipping` to `earning`.",

@@ -6,6 +6,7 @@
 #include "gateway/auth/session_cookies.hpp"
 #include "gateway/routing/content_negotiation.hpp"
 #include "gateway/routing/loop_state.hpp"
+#include "gateway/routing/route.hpp"
 #include "gateway/server/client_address.hpp"
 
 namespace resalehub {
@@ -61,6 +62,16 @@ bool is_from_crawler(const http_request& request) {
   for (const std::string_view mark : {"bot/", "+http", "crawler", "spider"})
     if (agent.find(mark) != agent.npos) return true;
   return false;
+}
+
+urgency urgency_of(const route& row, const http_request& request) {
+  if (request.query.empty() || std::ranges::none_of(row.parameters, &parameter_spec::starts_scan))
+    return row.urgency;
+  const auto given = read_parameters(request.query, row.parameters);
+  const auto is_scan = [&](const parameter_spec& one) {
+    return one.starts_scan && given->text_value(one.name);
+  };
+  return given && std::ranges::any_of(row.parameters, is_scan) ? urgency::background : row.urgency;
 }
 
 void begun_requests::add(const http_request& request) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/id.hpp"
+#include "gateway/routing/admission/urgency.hpp"
 #include "gateway/server/http_message.hpp"
 
 namespace resalehub {
@@ -23,6 +24,10 @@ struct request_traits {
 request_traits traits_of(loop_state& loop, const http_request& request);
 
 bool is_from_crawler(const http_request& request);
+
+struct route;
+/// Returns the urgency of the route, or `background` if a parameter of the request starts a scan.
+urgency urgency_of(const route& row, const http_request& request);
 
 /// Recognises the retries of requests with an Idempotency-Key that have begun on this node. A newer
 /// request may take the place of an older one. Any thread.

@@ -128,6 +128,7 @@ handler_result count_own_listings(request_context& context) {
 
 route own_listing_count_route() {
   return {.at = {http_method::get, "/v1/me/listings/count"},
+          .urgency = urgency::background,
           .open_to = circle::everybody,
           .summary = "Counts your own listings that match.",
           .parameters = own_listing_parameters(),
