@@ -6,6 +6,7 @@
 #include "actors/runtime/feed/event_scan.hpp"
 #include "actors/runtime/ports/index_rows_port.hpp"
 #include "actors/runtime/row_slots.hpp"
+#include "actors/runtime/totals/filled_ranges.hpp"
 #include "actors/sandbox/sandbox_carrier.hpp"
 #include "actors/sandbox/sandbox_outbox.hpp"
 #include "actors/sandbox/sandbox_payment.hpp"
@@ -272,6 +273,10 @@ void in_memory_entities::list(scan request) {
   if (!request.search.empty()) found.push_back(search_listings(request.search));
   if (request.index == verification_index)
     found.push_back({.value = packed(search::index_check{})});
+  if (request.index == filled_ranges_index && is_filled_in) {
+    const filled_ranges all{.ranges = {positions_of_slots({.first = 0, .end = slots_max}, format)}};
+    found.push_back({.value = packed(all)});
+  }
   for (const auto& [place, row] : rows_)
     if (place.first == request.index && place.second >= request.from &&
         (request.to.empty() || place.second < request.to) &&
@@ -279,6 +284,8 @@ void in_memory_entities::list(scan request) {
       found.push_back(row);
   if (request.descending) std::reverse(found.begin(), found.end());
   if (found.size() > request.limit) found.resize(request.limit);
+  ++scans;
+  rows_listed += found.size();
   request.sink->deliver_scan({request.ticket, std::move(found)});
 }
 

@@ -38,6 +38,9 @@ class in_memory_entities final : public entity_router {
   std::set<kind_prefix> unavailable;   ///< requests to these kinds get `unavailable_code`
   code unavailable_code = code::shard_unavailable;
   steady_instant unavailable_deadline;  ///< the deadline of the latest such request
+  bool is_filled_in = true;  ///< false: the sweep for the indexes of `format` has not begun
+  std::uint64_t scans = 0;
+  std::uint64_t rows_listed = 0;
   std::uint64_t asked = 0;
   std::uint64_t decided = 0;  ///< commands that entities have decided
 

@@ -697,6 +697,10 @@ std::string publication_time_index(std::string_view group);
 std::string creation_time_index(std::string_view group);
 /// Returns the name of the index of a group's listings in this currency, cheapest first.
 std::string price_index(std::string_view group, const currency& of);
+/// Returns the name of the index of a seller's listings with this `sku`. Its rows are like those of
+/// `creation_time_index`.
+std::string sku_index(const user_id& seller, std::string_view sku);
+inline constexpr std::uint32_t sku_index_format = 10;
 
 /// The value of each index row: the fields by which clients can filter.
 struct filter_fields {

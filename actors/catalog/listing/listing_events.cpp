@@ -243,6 +243,11 @@ std::string price_index(std::string_view group, const currency& of) {
   return std::string{group} + "/price/" + of.text();
 }
 
+/// The name has a digest in the form of an id, because an `sku` may be long and have any character.
+std::string sku_index(const user_id& seller, std::string_view sku) {
+  return "skus/" + to_text(listing_id{seller.slot, derive_ulid("sku", to_text(seller), sku)});
+}
+
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
   staff_list::add_rows(s, rows);
   if (s.phase == phase::absent || s.phase == phase::removed) return;
@@ -259,6 +264,8 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
       row_key::newest_first(s.published_at.value_or(s.created_at), s.id));
   add(creation_time_index(own), row_key::newest_first(s.created_at, s.id));
   add(price_index(own, price.currency), row_key::lowest_amount_first(price.amount, s.id));
+  if (const auto sku = sku_of(s.details))
+    add(sku_index(s.seller, *sku), row_key::newest_first(s.created_at, s.id));
   if (s.phase == phase::published &&
       (!s.auction || s.auction->status == auctions::stage::running)) {
     auto found = search::make_document(s);

@@ -6,7 +6,7 @@ namespace resalehub {
 namespace {
 
 std::string filled_ranges_key(keys::partition_number partition) {
-  return keys::index_row_key(partition, "figures_filled", {});
+  return keys::index_row_key(partition, filled_ranges_index, {});
 }
 
 std::string position_of_slot(slot_number slot) {

@@ -13,6 +13,9 @@
 
 namespace resalehub {
 
+/// Has one row in a partition, whose value is the packed `filled_ranges`.
+inline constexpr std::string_view filled_ranges_index = "figures_filled";
+
 struct position_range {
   std::string from;
   std::string to;  ///< the first position after the range

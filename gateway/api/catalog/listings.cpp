@@ -11,6 +11,7 @@
 #include "gateway/api/catalog/mixed_search.hpp"
 #include "gateway/api/catalog/own_listings.hpp"
 #include "gateway/api/search_aids/place_lookup.hpp"
+#include "gateway/api/shared/partition_scans.hpp"
 #include "gateway/api/shared/picture_files.hpp"
 #include "gateway/api/shared/removals.hpp"
 #include "gateway/api/shared/screening.hpp"
@@ -192,10 +193,17 @@ handler_result list_own_listings(request_context& context) {
   wanted.criteria.q.reset();
   const search::matcher filter{wanted};
   const own_listing_filter status{context};
-  if (status.has_words())
+  const auto seller = context.user();
+  auto listings = choose_own_index(seller, wanted);
+  bool has_index = !status.has_words();
+  if (has_index && !status.sku().empty()) {
+    CO_TRY(is_filled, co_await is_slot_filled_in(context, seller.slot, listing::sku_index_format));
+    has_index = is_filled;
+    listings = {.index = listing::sku_index(seller, status.sku()), .slot = seller.slot};
+  }
+  if (!has_index)
     co_return co_await respond_with_listings(context, search_own_rows(context, status), filter,
                                              status);
-  auto listings = choose_own_index(context.user(), wanted);
   listings.matches_row = [&](std::string_view value) {
     listing::filter_fields row{};
     if (!unpack(value, row) || !status.admits(row.status)) return false;
@@ -206,6 +214,14 @@ handler_result list_own_listings(request_context& context) {
     return filter.passes_filters(card);
   };
   co_return co_await respond_with_listings(context, std::move(listings), filter, status);
+}
+
+parameter_specs own_list_parameters() {
+  auto out = own_listing_parameters();
+  out.push_back({.name = "sku",
+                 .description = "Only listings with exactly this `sku`. Unlike `q`, it is fast "
+                                "for any number of listings."});
+  return out;
 }
 
 /// Returns the query parameters that the public list and the seller's own list of listings share,
@@ -296,9 +312,9 @@ api_resource listing_routes() {
           {.at = {get, "/v1/me/listings"},
            .open_to = circle::everybody,
            .summary = "Lists your own listings.",
-           .description = "A draft counts with the time of its creation. With `q`, the newest "
-                          "listings come first, whatever `sort` says.",
-           .parameters = listing_list_query_parameters(own_listing_parameters()),
+           .description = "A draft counts with the time of its creation. With `q` or `sku`, the "
+                          "newest listings come first, whatever `sort` says.",
+           .parameters = listing_list_query_parameters(own_list_parameters()),
            .handler = list_own_listings,
            .responses = {page_response_spec<listing::view>()}},
           own_listing_count_route(),

@@ -15,21 +15,24 @@ BOOST_DEFINE_ENUM_CLASS(own_status, draft, published, paused, sold_out, closed, 
 class own_listing_filter {
  public:
   own_listing_filter(std::optional<own_status> status, std::string_view typed, instant now);
-  /// Reads the query parameters `status` and `q`.
+  /// Reads the query parameters `status`, `q` and `sku`.
   explicit own_listing_filter(const request_context& context);
 
   bool has_words() const { return !words_.empty(); }
+  /// Returns the whole `sku` that a listing must have, or an empty text.
+  const std::string& sku() const { return sku_; }
   /// Returns true if the rows cannot decide, so that `matches` must see each listing.
   bool needs_listings() const { return status_ == own_status::expired; }
 
   bool admits(listing::phase of) const;
   bool admits(const staff_list::entry& row) const;
-  /// Checks the status alone.
+  /// Checks the status and the `sku`, but not the words.
   bool matches(const listing::view& one) const;
 
  private:
   std::optional<own_status> status_;
   std::vector<std::string> words_;  ///< folded
+  std::string sku_;
   instant now_;
 };
 

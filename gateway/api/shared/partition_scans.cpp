@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "actors/entity/figures.hpp"
+#include "actors/runtime/totals/filled_ranges.hpp"
 
 namespace resalehub {
 namespace {
@@ -72,6 +73,19 @@ task<bool> has_newest_indexes(const request_context& context) {
   const auto unfilled = co_await add_unfilled_slots(loop, scans_of_trade_partitions(loop, state));
   if (unfilled && *unfilled == 0) loop.is_filled_in = true;
   co_return loop.is_filled_in;
+}
+
+task<result<bool>> is_slot_filled_in(const request_context& context, slot_number slot,
+                                     std::uint32_t format) {
+  scan state{.index = std::string{filled_ranges_index},
+             .limit = 1,
+             .slot = slot,
+             .deadline = context.deadline};
+  CO_TRY(rows, co_await context.loop.entities->scan_index(std::move(state)));
+  if (rows.empty()) co_return false;
+  CO_TRY(filled, decode_packed<filled_ranges>(rows.front().value));
+  const slot_range own{.first = slot, .end = static_cast<slot_number>(slot + 1)};
+  co_return !filled.first_gap_in(own, format).has_value();
 }
 
 }  // namespace resalehub

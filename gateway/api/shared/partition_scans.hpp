@@ -21,5 +21,9 @@ task<result<std::int64_t>> count_unfilled_slots(const request_context& context);
 /// Returns true if the indexes of data format 9 have the rows of all entities. That is false during
 /// an upgrade and shortly after it, and then stays true.
 task<bool> has_newest_indexes(const request_context& context);
+/// Returns true if the indexes that this data format has added have the rows of all entities of the
+/// slot. It costs one read of the slot's partition.
+task<result<bool>> is_slot_filled_in(const request_context& context, slot_number slot,
+                                     std::uint32_t format);
 
 }  // namespace resalehub

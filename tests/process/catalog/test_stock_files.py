@@ -81,6 +81,13 @@ def test_a_search_finds_own_listings_by_title_and_sku(market, seller):
     assert found("q=blue+c-3") == ["Blue vsae"]
     assert found("q=chair&status=published") == []
 
+    assert found("sku=B-2") == ["Chair"]
+    assert found("sku=B") == found("sku=B-2&status=published") == []
+    [chair] = seller.api.get_all("/v1/me/listings?sku=B-2")
+    seller.api.patch(f"/v1/listings/{chair['id']}", {"sku": "B/3"}).expect(200)
+    assert found("sku=B-2") == []
+    assert found("sku=B%2F3") == ["Chair"]
+
 
 @pytest.mark.parametrize("file", [
     CHANGED.encode(),

@@ -1,6 +1,9 @@
 #include <catch2/catch.hpp>
 #include <set>
 
+#include "gateway/api/shared/routes.hpp"
+#include "gateway/routing/admission/request_traits.hpp"
+#include "gateway/routing/route_matcher.hpp"
 #include "tests/support/gateway_fixture.hpp"
 
 using namespace resalehub;
@@ -296,6 +299,60 @@ TEST_CASE("a selective filter reads a bounded number of rows") {
                                  page.body["page"]["next_cursor"].get<std::string>(),
                              {.token = anna.token});
   CHECK(next.body["page"]["has_more"] == false);
+}
+
+TEST_CASE("a lookup by sku reads only its own rows, and a search reads rows in bulk") {
+  gateway_fixture api;
+  const auto anna = api.sign_up("anna");
+  const auto first = id_of(api.sell(anna, 1000, 1, {{"sku", "AB-17"}}));
+  api.sell(api.sign_up("bob"), 1000, 1, {{"sku", "AB-17"}});
+  constexpr int others = 420;
+  for (int i = 0; i < others; ++i) {
+    api.clock.at = api.clock.at + milliseconds{10};
+    const json body{{"title", "Lamp " + std::to_string(i)},
+                    {"description", "It shines."},
+                    {"category", "bikes"},
+                    {"quantity", 1},
+                    {"condition", "good"},
+                    {"price", {{"amount", 1000}, {"currency", "EUR"}}},
+                    {"sku", "AB-17-" + std::to_string(i)}};
+    REQUIRE(api.call("POST", "/v1/listings",
+                     {.token = anna.token, .key = api.fresh_key(), .body = body})
+                .status == 201);
+  }
+  const auto find = [&](const std::string& query) {
+    api.market.scans = api.market.rows_listed = 0;
+    return api.call("GET", "/v1/me/listings?" + query, {.token = anna.token}).body["data"];
+  };
+  const auto found = find("sku=AB-17");
+  REQUIRE(found.size() == 1);
+  CHECK(id_of(found[0]) == first);
+  CHECK(api.market.rows_listed < 5);
+  CHECK(find("sku=AB-1").empty());
+  CHECK(find("sku=AB-17&status=draft").empty());
+
+  api.market.is_filled_in = false;
+  CHECK(find("sku=AB-17") == found);
+  CHECK(find("q=AB-17-419").size() == 1);
+  CHECK(api.market.scans < others / 3);
+}
+
+TEST_CASE("a scan of a person's own rows waits behind buyers") {
+  const route_matcher routes{api_resources(), listener::public_api};
+  const auto is_background = [&](const std::string& path, const std::string& query) {
+    http_request request;
+    request.query = query;
+    return urgency_of(*routes.match(http_method::get, path)->row, request) == urgency::background;
+  };
+  for (const auto* query : {"q=AB-17", "limit=1&%71=AB-17", "status=expired"})
+    CHECK(is_background("/v1/me/listings", query));
+  for (const auto* query : {"", "sku=AB-17", "q=", "unknown=1"})
+    CHECK_FALSE(is_background("/v1/me/listings", query));
+  CHECK(is_background("/v1/orders", "q=lamp"));
+  CHECK_FALSE(is_background("/v1/orders", "role=seller"));
+  CHECK_FALSE(is_background("/v1/search", "q=lamp"));
+  for (const auto* path : {"/v1/me/listings/count", "/v1/me/seller/sales.csv", "/v1/messages"})
+    CHECK(is_background(path, ""));
 }
 
 TEST_CASE("a seller can list their listings in all states or in one") {
