@@ -18,6 +18,7 @@ struct settings_follower::reader final : scan_sink {
       for (const auto& row : *response.outcome)
         copy.install(unpack_trusted<market::market_settings>(row.value, "settings can be read"),
                      row_key::leading_number(row.key).value_or(0));
+      copy.clear_doubts(doubts_before_read);
       copy.set_loaded(true);
     } else {
       may_be_outdated = true;
@@ -25,7 +26,14 @@ struct settings_follower::reader final : scan_sink {
     is_reading = false;
   }
 
+  /// The doubt comes first, so that the read which the flag causes clears it.
+  void add_doubt() {
+    copy.add_doubt();
+    may_be_outdated = true;
+  }
+
   market::settings_copy& copy;
+  std::atomic<std::uint64_t> doubts_before_read{0};
   std::atomic<bool> may_be_outdated{true};
   std::atomic<bool> is_reading{false};
 };
@@ -37,10 +45,13 @@ settings_follower::settings_follower(market::settings_copy& copy, push_sink& nex
 
 void settings_follower::publish(std::vector<push> batch) {
   if (std::erase_if(batch, [](const push& one) { return one.channel == market::settings_channel; }))
-    reader_->may_be_outdated = true;
+    reader_->add_doubt();
   if (!batch.empty()) next_.publish(std::move(batch));
 }
 
+void settings_follower::on_link_restored() { reader_->add_doubt(); }
+
+/// Every election causes this call, also in a healthy cluster, so it makes no request wait.
 void settings_follower::on_pushes_lost() {
   reader_->may_be_outdated = true;
   next_.on_pushes_lost();
@@ -50,6 +61,7 @@ void settings_follower::tick(entity_router& entities, steady_instant now) {
   // The flag is cleared before the read begins, so an announcement during the read is not lost.
   if (reader_->is_reading || !reader_->may_be_outdated.exchange(false)) return;
   reader_->is_reading = true;
+  reader_->doubts_before_read = reader_->copy.doubt_count();
   entities.list({.index = std::string{market::documents_index},
                  .from = row_key::ascending(reader_->copy.current()->revision() + 1),
                  .descending = true,

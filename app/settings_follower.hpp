@@ -1,8 +1,9 @@
 #pragma once
 /// Keeps a node's copy of the market's settings current. It reads the newest revision when the node
 /// starts, when the `market` entity announces one by a push, and when pushes may have been lost. It
-/// does not poll, so the entity's partition can sleep. It stands between the node and the receiver
-/// of its pushes. One thread calls `tick`; any thread may call the other functions.
+/// does not poll, so the entity's partition can sleep. After an announcement, and when the node was
+/// cut off, the copy is in doubt until the next read. The follower stands between the node and the
+/// receiver of its pushes. One thread calls `tick`; any thread may call the other functions.
 
 #include <atomic>
 #include <memory>
@@ -21,6 +22,7 @@ class settings_follower final : public push_sink {
 
   void publish(std::vector<push> batch) override;
   void on_pushes_lost() override;
+  void on_link_restored() override;
 
   /// Starts to read the settings if they may have changed and no read is running. A failed read is
   /// repeated.

@@ -26,6 +26,17 @@ class settings_copy final : public settings_source {
   /// A follower clears this before the node starts, and sets it after its first read.
   void set_loaded(bool is_loaded) { is_loaded_ = is_loaded; }
 
+  /// Call this when the market may have a newer revision that closes it. The doubt lasts until
+  /// `clear_doubts` gets a count that includes it.
+  void add_doubt() { ++doubts_; }
+  std::uint64_t doubt_count() const { return doubts_; }
+  /// Call this after a successful read, with the `doubt_count` from before that read.
+  void clear_doubts(std::uint64_t count) { cleared_doubts_ = count; }
+  /// A request takes this before it checks the settings. If `doubt_count` is higher after it has
+  /// read its data, that data may be newer than the settings.
+  std::uint64_t cleared_doubts() const { return cleared_doubts_; }
+  bool is_in_doubt() const { return cleared_doubts_ != doubts_; }
+
   /// Does nothing unless the revision is newer than the current one.
   void install(const market_settings& document, std::uint64_t revision) {
     auto seen = current();
@@ -58,6 +69,8 @@ class settings_copy final : public settings_source {
   const settings_pointer defaults_;
   std::atomic<settings_pointer> latest_;
   std::atomic<bool> is_loaded_{true};
+  std::atomic<std::uint64_t> doubts_{0};
+  std::atomic<std::uint64_t> cleared_doubts_{0};
 };
 
 }  // namespace resalehub::market

@@ -191,6 +191,9 @@ class push_sink {
   /// Called when pushes may have been lost: a connection to another node broke, or a leader stopped
   /// between a commit and its pushes.
   virtual void on_pushes_lost() {}
+  /// Called when this node may have been cut off and gets a link, before responses arrive on it.
+  /// `on_pushes_lost` follows later.
+  virtual void on_link_restored() {}
 };
 
 /// Publishes to the sinks of all nodes. A push to a channel with a colon in its name may be left

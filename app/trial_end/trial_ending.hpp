@@ -41,6 +41,7 @@ class trial_ending final : public trial_port, public push_sink {
   std::optional<trial_end_failure> last_failure() const override { return last_failure_; }
   void publish(std::vector<push> batch) override;
   void on_pushes_lost() override { next_.on_pushes_lost(); }
+  void on_link_restored() override { next_.on_link_restored(); }
 
   bool has_begun() const { return has_begun_; }
   /// Call it when the end has begun and the listeners are closed. Returns the new mode if this node

@@ -14,6 +14,13 @@ std::uint32_t push_routes::bucket_of(std::string_view channel) {
   return hash.checksum() % buckets;
 }
 
+/// A peer that has joined or restarted is no sign of a cut, unless this node had no other link.
+void push_routes::check_for_restored_link(node_number peer, std::uint64_t incarnation) {
+  const auto [known, is_new] = incarnations_.try_emplace(peer, incarnation);
+  const bool is_same_process = !is_new && std::exchange(known->second, incarnation) == incarnation;
+  if ((is_same_process || peers_.empty()) && watchers_ != nullptr) watchers_->on_link_restored();
+}
+
 /// The peer sends everything until it has these buckets, so they need no acknowledgement.
 void push_routes::on_connected(node_number peer) {
   peers_[peer] = {.wanted = {}, .acknowledged = last_number_};

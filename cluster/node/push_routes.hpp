@@ -25,6 +25,9 @@ class push_routes {
   push_routes(const message_sender& sender, const clock_port& clock, push_sink* watchers)
       : sender_(sender), clock_(clock), watchers_(watchers) {}
 
+  /// Notifies the watchers at once if the link shows that this node may have been cut off. Call it
+  /// before `on_connected`.
+  void check_for_restored_link(node_number peer, std::uint64_t incarnation);
   void on_connected(node_number peer);
   void on_disconnected(node_number peer);
   /// See `push_network`.
@@ -61,7 +64,8 @@ class push_routes {
   const message_sender& sender_;
   const clock_port& clock_;
   push_sink* const watchers_;
-  std::map<node_number, peer_state> peers_;  ///< the connected ones
+  std::map<node_number, peer_state> peers_;            ///< the connected ones
+  std::map<node_number, std::uint64_t> incarnations_;  ///< at each peer's latest connection
   std::unordered_map<std::uint32_t, own_bucket> own_;
   std::vector<std::uint32_t> unused_;  ///< the next tick removes these unless they are used again
   std::multimap<std::uint64_t, waiting_listener> waiting_;  ///< by `own_bucket::number`

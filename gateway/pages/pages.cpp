@@ -257,6 +257,31 @@ task<std::optional<http_response>> shop_site::respond(loop_state& loop,
   if (path == manifest_path || path == default_icon_path) co_return look_response(loop, request);
   if (const auto* file = find_web_file(path)) co_return file_response(request, *file);
 
+  const auto& copy = loop.shared.ports.settings;
+  const auto cleared_doubts = copy.cleared_doubts();
+  const auto revision = copy.current()->revision();
+  const auto deadline = loop.shared.deadline();
+  auto response = co_await respond_with_content(loop, request);
+  if (!response || !copy.is_loaded() || copy.doubt_count() == cleared_doubts) co_return response;
+  // The content may be newer than the settings that allowed it.
+  if (const auto refusal = co_await wait_for_settings(loop, deadline)) {
+    if (!wants_html_page(request)) co_return to_response(*refusal, request);
+    page_visit visit{loop, pages_of(loop), request};
+    co_return response_with_page(visit, *unavailable_page(visit));
+  }
+  if (copy.current()->revision() == revision) co_return response;
+  co_return co_await respond_with_content(loop, request);
+}
+
+loop_pages& shop_site::pages_of(const loop_state& loop) {
+  std::size_t number = 0;
+  while (loop.shared.loops[number].get() != &loop) ++number;
+  return *pages_[number];
+}
+
+task<std::optional<http_response>> shop_site::respond_with_content(loop_state& loop,
+                                                                   const http_request& request) {
+  const std::string_view path = request.path;
   const bool is_for_crawlers =
       path == product_feed_path || path == sitemap_index_path || path.starts_with(sitemaps_folder);
   if (is_for_crawlers || path == robots_path) {
@@ -278,9 +303,7 @@ task<std::optional<http_response>> shop_site::respond(loop_state& loop,
     co_return response;
   }
 
-  std::size_t number = 0;
-  while (loop.shared.loops[number].get() != &loop) ++number;
-  page_visit visit{loop, *pages_[number], request};
+  page_visit visit{loop, pages_of(loop), request};
   if (path == robots_path) co_return robots_response(visit);
   if (path == pages_sitemap_path) {
     co_await refresh_legal_list(visit);

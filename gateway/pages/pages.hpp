@@ -24,6 +24,10 @@ class shop_site {
 
  private:
   struct crawler_caches;
+  /// Responds with a page or a file for crawlers, as far as the node's settings allow.
+  task<std::optional<http_response>> respond_with_content(loop_state& loop,
+                                                          const http_request& request);
+  loop_pages& pages_of(const loop_state& loop);
   /// Runs on the first loop, which has the node's feeds and sitemaps.
   task<http_response> respond_to_crawler(loop_state& first, const http_request& request);
 

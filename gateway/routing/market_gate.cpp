@@ -37,10 +37,10 @@ bool admits_anybody(const gateway_services& shared, circle wanted) {
 task<std::optional<problem>> wait_for_settings(loop_state& loop, steady_instant deadline) {
   constexpr milliseconds pause{20};
   const auto& ports = loop.shared.ports;
-  while (!ports.settings.is_loaded()) {
+  while (!ports.settings.is_loaded() || ports.settings.is_in_doubt()) {
     if (ports.clock.steady_now() >= deadline)
       co_return problem{code::shard_unavailable,
-                        "This node has not read the market's settings yet."};
+                        "This node has not read the market's current settings yet."};
     boost::asio::steady_timer timer{loop.executor, pause};
     co_await timer.async_wait(boost::asio::use_awaitable_t<loop_executor>{});
   }

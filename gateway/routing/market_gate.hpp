@@ -14,7 +14,8 @@ bool is_admitted(const market::active_settings& settings, circle wanted,
 /// until the node has read the settings, because its defaults are those of an open market.
 bool admits_anybody(const gateway_services& shared, circle wanted);
 
-/// Refuses with shard_unavailable if the node has not read the settings by the deadline.
+/// Waits while the node has not read the settings, or they are in doubt (settings_copy.hpp).
+/// Refuses with shard_unavailable at the deadline.
 task<std::optional<problem>> wait_for_settings(loop_state& loop, steady_instant deadline);
 
 /// Refuses a visitor with unauthenticated, and a signed-in person with members_only. It also reads

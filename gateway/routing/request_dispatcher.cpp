@@ -273,10 +273,12 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
                           .loop = loop,
                           .path_parameters = std::move(matched->path_parameters),
                           .deadline = shared_.deadline()};
-  const auto level = listener_ == listener::admin ? urgency::exempt : context.row.urgency;
+  const auto level =
+      listener_ == listener::admin ? urgency::exempt : urgency_of(context.row, request);
   admission_permit permit;
   auto refusal = co_await loop.admission.admit(request, level, context.row.waits_for, permit);
   rate_limit_result limit;
+  const auto cleared_doubts = shared_.ports.settings.cleared_doubts();
   if (!refusal) refusal = co_await check_request(context, limit);
   if (refusal) {
     response = to_response(*refusal, request);
@@ -286,6 +288,11 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
       const auto refused = outcome.problem();
       outcome = co_await context.replay_or_refuse(refused);
     }
+    // The data that the handler has read may be newer than the settings that admitted the caller.
+    if (context.row.at.method == http_method::get &&
+        shared_.ports.settings.doubt_count() != cleared_doubts)
+      refusal = co_await check_market_gate(context, context.row.open_to);
+    if (refusal) outcome = *std::move(refusal);
     response = outcome ? *std::move(outcome) : to_response(outcome.problem(), request);
   }
   document_reader reader{.is_support = context.rights.support.has_value(),
@@ -316,7 +323,7 @@ std::string request_dispatcher::find_user(const http_request& request,
 }
 
 std::optional<problem> request_dispatcher::check_large_body(const http_request& request,
-                                                                   std::uint64_t bytes) {
+                                                            std::uint64_t bytes) {
   TRY_VOID(check_admin_token(request));
   const auto matched = matcher_.match(request.method, request.path);
   if (!matched || matched->row == nullptr || matched->row->check_large_body == nullptr)
@@ -365,7 +372,7 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
                           : client_limit_key(context.request);
   limit = take_rate_limit_permit(context.loop, context.row.effective_rate_class(), bucket);
   if (!limit.allowed) co_return rate_limited_problem(limit);
-  if (!admits_anybody(shared_, context.row.open_to))
+  if (shared_.ports.settings.is_in_doubt() || !admits_anybody(shared_, context.row.open_to))
     if (auto refusal = co_await check_market_gate(context, context.row.open_to)) co_return refusal;
   if (auto refusal = check_rights(context.row, context.rights)) co_return refusal;
   if (auto refusal = check_second_factor(context)) co_return refusal;

@@ -68,6 +68,24 @@ TEST_CASE("a node reads the settings again when it may have missed an announceme
   node.answer_revision(1);
   node.follower.on_pushes_lost();
   CHECK(node.tick() == 2);
+  node.answer(problem{code::shard_unavailable, "no leader"});
+  CHECK_FALSE(node.copy.is_in_doubt());
+}
+
+TEST_CASE("only a read that starts after a doubt clears it") {
+  followed_market node;
+  node.tick();
+  if (GENERATE(true, false)) node.announce();
+  else node.follower.on_link_restored();
+  node.answer_revision(1);
+  CHECK(node.copy.is_in_doubt());
+  CHECK(node.tick() == 2);
+  node.answer(problem{code::shard_unavailable, "no leader"});
+  CHECK(node.copy.is_in_doubt());
+  CHECK(node.tick() == 3);
+  node.answer(std::vector<listed_row>{});
+  CHECK_FALSE(node.copy.is_in_doubt());
+  CHECK(node.tick() == 3);
 }
 
 }  // namespace resalehub

@@ -509,6 +509,12 @@ task<live_connection::refusal> live_connection::confirm_with_snapshot(const std:
   subscribed_data data{.head_seq = 0};
   if (auto query = snapshot_query(channel); query.second) {
     auto response = co_await loop_.entities->send(std::move(query.first));
+    // The snapshot may be newer than the settings that admitted the subscription.
+    if (const auto wanted = circle_of_channel(channel); wanted != circle::everybody) {
+      if (auto refused = co_await wait_for_settings(loop_, loop_.shared.deadline()))
+        co_return refused;
+      if (!is_admitted_to(channel)) co_return members_only_problem(wanted);
+    }
     if (!response && response.problem().code == code::not_found)
       co_return unknown_channel_problem();
     if (!response) co_return std::move(response).problem();

@@ -22,6 +22,7 @@ struct pushing_node final : links, push_sink {
     for (const auto& one : batch) seen += one.channel + " ";
   }
   void on_pushes_lost() override { seen += "lost "; }
+  void on_link_restored() override { seen += "restored "; }
 
   void deliver_to(pushing_node& receiver) {
     for (auto& one : std::exchange(sent, {})) receiver.routes.receive(other, std::move(one));
@@ -86,6 +87,22 @@ TEST_CASE("a push goes to the nodes that listen to its channel") {
     leader.is_full = false;
     CHECK(exchange() == "listens room:1 all lost ");
   }
+}
+
+TEST_CASE("only a first link, or a new link to the same process, may end a cut") {
+  pushing_node node;
+  const auto connect = [&](node_number peer, std::uint64_t incarnation) {
+    node.routes.on_disconnected(peer);
+    node.routes.check_for_restored_link(peer, incarnation);
+    node.routes.on_connected(peer);
+    return std::exchange(node.seen, {});
+  };
+  CHECK(connect(1, 5) == "restored ");
+  CHECK(connect(2, 5).empty());
+  CHECK(connect(2, 6).empty());
+  CHECK(connect(2, 6) == "restored ");
+  node.routes.on_disconnected(1);
+  CHECK(connect(2, 7) == "restored ");
 }
 
 TEST_CASE("the bucket of a channel is the same in all versions") {

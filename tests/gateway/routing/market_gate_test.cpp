@@ -104,6 +104,31 @@ TEST_CASE_METHOD(gated_market, "a node shows no listing before it has the settin
         (do_settings_arrive ? "unauthenticated" : "shard_unavailable"));
 }
 
+TEST_CASE_METHOD(gated_market, "a node that returns during a request checks its settings again",
+                 "[membership]") {
+  const std::string path = GENERATE(as<std::string>{}, "/v1/search", "/v1/listings", "/");
+  const std::string news = GENERATE(as<std::string>{}, "unchanged", "closed", "unreadable");
+  CAPTURE(path, news);
+  const auto learn_news = [&] {
+    if (news == "closed") set_rules({.on = true, .look = approved});
+    if (news == "unreadable") api.clock.at = api.clock.at + std::chrono::minutes{1};
+    else api.settings.clear_doubts(api.settings.doubt_count());
+  };
+  // The request has read its data within these rounds of the loop, and then waits.
+  const std::function<void(int)> after_rounds = [&](int rounds) {
+    if (rounds == 0) return learn_news();
+    boost::asio::post(api.loop, [&, rounds] { after_rounds(rounds - 1); });
+  };
+  api.market.before_rows = [&] {
+    api.settings.add_doubt();
+    after_rounds(1000);
+  };
+  const auto response = api.call("GET", path, {.fields = {{"accept", "text/html, */*"}}});
+  CHECK(response.text.contains(listing) == (news == "unchanged"));
+  if (news == "unreadable") CHECK(response.status == 503);
+  else CHECK(response.status == (news == "closed" && path != "/" ? 401 : 200));
+}
+
 TEST_CASE_METHOD(gated_market, "an open live channel ends with the right to look", "[membership]") {
   const auto watched = "listing:" + listing;
   const bool was_member = GENERATE(true, false);
