@@ -10,6 +10,10 @@ replicas: 3
 # afterwards a first pod that has lost its volume must join the others.
 bootstrap: false
 
+# While a pod is not ready, the chart refuses an upgrade that restarts pods. The refusal names the
+# number that allows it. A number holds for one upgrade, so --reuse-values keeps the check on.
+rollUnreadyAtRevision: 0
+
 # The Secret that is mounted at /secrets. It contains admin-token, ca.pem, and POD.pem and POD.key
 # for each pod. Options can name further keys of it as "file:/secrets/KEY".
 secret: resalehub
@@ -74,18 +78,24 @@ ingress:
   className: ""
   tlsSecret: resalehub-tls
   # Each controller must accept bodies of 25 MiB, and must not log query strings, which contain
-  # tickets. Only ingress-nginx reads these two annotations: add those of your controller.
+  # tickets. It must keep a visitor on one pod, because a pod has only the scripts of its own
+  # version. Only ingress-nginx reads these annotations: add those of your controller.
   annotations:
     nginx.ingress.kubernetes.io/proxy-body-size: 25m
     nginx.ingress.kubernetes.io/enable-access-log: "false"
+    nginx.ingress.kubernetes.io/affinity: cookie
+    nginx.ingress.kubernetes.io/affinity-mode: persistent
 
 # A route of the Gateway API (1.2 or later), in place of the ingress. Without a host there is none.
-# The Gateway has the certificate, and the same two duties as an ingress controller.
+# The Gateway has the certificate, and the same three duties as an ingress controller.
 httpRoute:
   host: ""
   # Required: the Gateway's HTTPS listener, [{ name: NAME, namespace: NAMESPACE, sectionName: https }]
   parentRefs: []
   annotations: {}
+  # { type: Cookie } keeps a visitor on one pod. Only the experimental channel of the Gateway API has
+  # this field: with the standard channel, use a policy of your Gateway.
+  sessionPersistence: {}
   # Not every Gateway supports the next two; null removes them.
   # No limit, because event streams and uploads take long. The nodes have their own limits.
   timeouts: { request: 0s }

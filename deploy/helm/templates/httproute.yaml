@@ -15,6 +15,9 @@ spec:
   hostnames: [{{ .host | quote }}]
   rules:
     - backendRefs: [{ name: {{ $.Release.Name }}, port: 80 }]
+      {{- with .sessionPersistence }}
+      sessionPersistence: {{ toJson . }}
+      {{- end }}
       {{- with .timeouts }}
       timeouts: {{ toJson . }}
       {{- end }}

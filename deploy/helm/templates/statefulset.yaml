@@ -4,6 +4,14 @@
 {{- $name := print $.Release.Name (ternary "-gateway" "" $isGateway) }}
 {{- $labels := include (ternary "resalehub.gatewayLabels" "resalehub.labels" $isGateway) $ }}
 {{- if or $pods.replicas (not $isGateway) }}
+{{- $pod := include "resalehub.pod" (dict "Values" $.Values "Release" $.Release "pods" $pods "name" $name "labels" $labels "isGateway" $isGateway) }}
+{{- $running := lookup "apps/v1" "StatefulSet" $.Release.Namespace $name }}
+{{- $wanted := dig "spec" "replicas" 0 $running | int }}
+{{- $ready := dig "status" "readyReplicas" 0 $running | int }}
+{{- $rolls := ne (sha256sum $pod) (dig "metadata" "annotations" "checksum/pod" "" $running) }}
+{{- if and $rolls (lt $ready $wanted) (ne (int $.Values.rollUnreadyAtRevision) $.Release.Revision) }}
+{{- fail (printf "Only %d of the %d pods of %s are ready. This upgrade would restart the others too, which can stop the market. Find the pod with `kubectl get pods`, and repair it first. If this upgrade is the repair, add --set rollUnreadyAtRevision=%d." $ready $wanted $name $.Release.Revision) }}
+{{- end }}
 ---
 apiVersion: v1
 kind: Service
@@ -30,22 +38,43 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}
+  annotations:
+    checksum/pod: {{ sha256sum $pod | quote }}
 spec:
   serviceName: {{ $name }}-nodes
   {{- if not (and $isGateway ($.Values.gateways.autoscaler).maxReplicas) }}
   replicas: {{ $pods.replicas }}
   {{- else }}
   {{- /* An upgrade keeps the autoscaler's count. Dropping the field would reset it to 1. */}}
-  {{- with dig "spec" "replicas" 0 (lookup "apps/v1" "StatefulSet" $.Release.Namespace $name) }}
+  {{- with $wanted }}
   replicas: {{ . }}
   {{- end }}
   {{- end }}
-  # After an outage no node gets ready until a majority runs. Upgrades still take one at a time.
+  # After an outage no node gets ready until a majority runs. With this policy, an upgrade restarts
+  # the pods one at a time, but does not wait for a pod that was not ready before.
   podManagementPolicy: Parallel
   minReadySeconds: 30
   selector:
     matchLabels: {{ $labels }}
   template:
+    {{- $pod }}
+  volumeClaimTemplates:
+    - metadata: { name: data }
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with $.Values.storage.className }}
+        storageClassName: {{ . }}
+        {{- end }}
+        resources: { requests: { storage: {{ $pods.storage.size }} } }
+{{- end }}
+{{- end }}
+
+{{- /* The template of a pod. Kubernetes restarts the pods whenever it changes. */}}
+{{- define "resalehub.pod" }}
+{{- $pods := .pods }}
+{{- $name := .name }}
+{{- $labels := .labels }}
+{{- $isGateway := .isGateway }}
     metadata:
       labels: {{ $labels }}
       annotations:
@@ -127,13 +156,4 @@ spec:
       volumes:
         - { name: config, configMap: { name: {{ $.Release.Name }} } }
         - { name: secrets, secret: { secretName: {{ $.Values.secret }}, defaultMode: 0440 } }
-  volumeClaimTemplates:
-    - metadata: { name: data }
-      spec:
-        accessModes: [ReadWriteOnce]
-        {{- with $.Values.storage.className }}
-        storageClassName: {{ . }}
-        {{- end }}
-        resources: { requests: { storage: {{ $pods.storage.size }} } }
-{{- end }}
 {{- end }}
