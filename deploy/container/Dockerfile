@@ -1,7 +1,8 @@
 # Build it in the root folder: docker build -f deploy/container/Dockerfile -t resalehub .
 ARG BASE=debian:trixie-slim
+ARG MICROMAMBA=mambaorg/micromamba:2
 
-FROM mambaorg/micromamba:2 AS micromamba
+FROM $MICROMAMBA AS micromamba
 
 FROM $BASE AS build
 COPY --from=micromamba /bin/micromamba /usr/local/bin/

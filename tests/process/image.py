@@ -10,6 +10,8 @@ import argparse
 import json
 import os
 import pathlib
+import platform
+import re
 import resource
 import shutil
 import signal
@@ -25,9 +27,8 @@ from harness.story import Market
 from harness.waiting import wait_until
 
 DOCKERFILE = ROOT / "deploy/container/Dockerfile"
-SUITE = "bookworm"
-PUBLISHED_BASE = f"debian:{SUITE}-slim"
-IMPORTED_BASE = f"resalehub-base:{SUITE}"
+DEFAULTS = dict(re.findall(r"^ARG (\w+)=(\S+)", DOCKERFILE.read_text(), flags=re.M))
+SUITE = DEFAULTS["BASE"].removeprefix("debian:").removesuffix("-slim")
 IMAGE = "resalehub-test"
 AUTHORITIES = "/run/host-authorities.pem"
 
@@ -57,39 +58,68 @@ def debian_sources() -> dict[str, str]:
     """Returns this machine's mirror for each part of the suite, such as its security updates."""
     lines = output("apt-get", "indextargets", "--format=$(CODENAME) $(REPO_URI)", "Origin: Debian")
     pairs = [line.split() for line in lines.splitlines()]
-    return {name: mirror for name, mirror in pairs if name.startswith(SUITE)}
+    own = platform.freedesktop_os_release()["VERSION_CODENAME"]
+    return {name.replace(own, SUITE): mirror for name, mirror in pairs if name.startswith(own)}
 
 
-def import_base(folder: pathlib.Path) -> None:
+def install_debian(root: pathlib.Path) -> None:
     sources = debian_sources()
     mirror = [sources[SUITE]] if SUITE in sources else []
-    root = folder / "base"
     output("debootstrap", "--variant=minbase", SUITE, str(root), *mirror)
     if mirror:
         (root / "etc/apt/sources.list").write_text(
             "".join(f"deb {address} {name} main\n" for name, address in sources.items()))
     for package in root.glob("var/cache/apt/archives/*.deb"):
         package.unlink()
-    container = output("buildah", "from", "scratch")
-    output("buildah", "add", container, str(root), "/")
-    output("buildah", "commit", "--quiet", "--rm", container, IMPORTED_BASE)
 
 
-def find_base(folder: pathlib.Path) -> str:
-    """Returns the name of a base image in buildah's storage."""
-    for name in PUBLISHED_BASE, IMPORTED_BASE:
+def copy_micromamba(root: pathlib.Path) -> None:
+    (root / "bin").mkdir(parents=True)
+    shutil.copy(shutil.which("micromamba") or sys.exit("install micromamba"), root / "bin")
+
+
+SUBSTITUTES = {"BASE": install_debian, "MICROMAMBA": copy_micromamba}
+
+
+def find_image(argument: str, folder: pathlib.Path) -> str:
+    """Returns the image that an argument of the Dockerfile names. Without a registry, it returns a
+    substitute that is made from this machine's mirror and programs."""
+    published = DEFAULTS[argument]
+    imported = f"resalehub-substitute/{published}"
+    for name in published, imported:
         if succeeds("buildah", "inspect", "--type=image", name):
             return name
-    if succeeds("buildah", "pull", PUBLISHED_BASE):
-        return PUBLISHED_BASE
-    print(f"{PUBLISHED_BASE} cannot be pulled: importing a base from debootstrap", flush=True)
-    import_base(folder)
-    return IMPORTED_BASE
+    if succeeds("buildah", "pull", published):
+        return published
+    print(f"{published} cannot be pulled: making a substitute", flush=True)
+    SUBSTITUTES[argument](folder / argument)
+    container = output("buildah", "from", "scratch")
+    output("buildah", "add", container, str(folder / argument), "/")
+    output("buildah", "commit", "--quiet", "--rm", container, imported)
+    return imported
+
+
+def rust_substitute(folder: pathlib.Path) -> list[str]:
+    """Returns options that mount this machine's Rust if its mirror of conda-forge lacks the version
+    that the build installs. Otherwise it returns none."""
+    [version] = re.findall(r"^cargo (\S+) rust ", (ROOT / "deploy/toolchain.sh").read_text(), re.M)
+    if not shutil.which("micromamba") or succeeds(
+            "micromamba", "create", "--dry-run", "--yes", f"--prefix={folder / 'trial'}",
+            "--channel=conda-forge", f"rust={version}"):
+        return []
+    print(f"conda-forge has no Rust {version} here: mounting this machine's", flush=True)
+    links = folder / "rust"
+    links.mkdir()
+    for program in "cargo", "rustc":
+        (links / program).symlink_to(f"/opt/rust/bin/{program}")
+    return [f"--volume={output('rustc', '--print', 'sysroot')}:/opt/rust:ro",
+            f"--volume={links}:/usr/local/sbin:ro"]
 
 
 def host_settings(folder: pathlib.Path) -> list[str]:
-    """Returns options that let apt, npm and cargo download as they do on this machine, for example
-    from a package cache with its own authority. The files are mounted, so no layer keeps them."""
+    """Returns options that let apt, npm, cargo and micromamba download as they do on this
+    machine, for example from a package cache with its own authority. The files are mounted, so no
+    layer keeps them."""
     apt = [line for line in output("apt-config", "dump", "Acquire").splitlines()
            if "::Check-" in line or "::Proxy" in line]
     npm = []
@@ -103,6 +133,7 @@ def host_settings(folder: pathlib.Path) -> list[str]:
         files[AUTHORITIES] = pathlib.Path(authorities).read_text()
         apt.append(f'Acquire::https::CaInfo "{AUTHORITIES}";')
         npm.append(f"cafile={AUTHORITIES}")
+        files["/root/.condarc"] = f"ssl_verify: {AUTHORITIES}"
         # cargo also reads the configuration of each folder above the one it runs in.
         files["/.cargo/config.toml"] = f'http.cainfo = "{AUTHORITIES}"'
     files |= {"/etc/apt/apt.conf.d/99host": "\n".join(apt), "/root/.npmrc": "\n".join(npm)}
@@ -119,7 +150,8 @@ def build(dockerfile: str, options: list[str]) -> None:
         # The OCI format has no HEALTHCHECK.
         subprocess.check_call([
             "buildah", "bud", *isolation_options(), "--format=docker", "--layers", "--force-rm",
-            f"--build-arg=BASE={find_base(folder)}", *host_settings(folder),
+            *(f"--build-arg={one}={find_image(one, folder)}" for one in SUBSTITUTES),
+            *host_settings(folder), *rust_substitute(folder),
             f"--file={dockerfile}", f"--ignorefile={DOCKERFILE}.dockerignore", f"--tag={IMAGE}",
             *options, str(ROOT)])
 
