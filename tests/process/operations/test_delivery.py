@@ -22,6 +22,7 @@ import tomllib
 import pytest
 import yaml
 
+import image
 from harness import connections
 from harness.client import Client
 from harness.cluster import fetch
@@ -31,7 +32,7 @@ from harness.raw import RawConnection
 from harness.story import Market
 from harness.tools import DEPLOY, find_tool, run_tool
 from harness.waiting import wait_until
-from test_demo import check_history, demo_at
+from operations.test_demo import check_history, demo_at
 
 DOCKERFILE = DEPLOY / "container/Dockerfile"
 COMPOSE_FILE = DEPLOY / "container/compose.yaml"
@@ -197,6 +198,20 @@ def test_a_proxy_serves_the_whole_shop_over_https(start_https_proxy, start_node,
     assert upload(seller, largest_picture)["id"]
 
 
+@pytest.mark.parametrize("proxy_command", [caddy_command, nginx_command, haproxy_command])
+def test_a_page_gets_its_script_from_nodes_of_different_versions(start_https_proxy, proxy_command):
+    def node_with(script):
+        files = {"/readyz": {}, "/": script, script: {}, "/v1/listings": script}
+        return stub_server(lambda path: (200, files[path]) if path in files else (404, {}))
+
+    with node_with("/assets/a.js") as a, node_with("/assets/b.js") as b, \
+            node_with("/assets/c.js") as c:
+        address = start_https_proxy(proxy_command, a, b, c)
+        assert {fetch(address, fetch(address, "/")[1])[0] for _ in range(20)} == {200}
+        assert fetch(address, "/assets/d.js")[0] == 404
+        assert len({fetch(address, "/v1/listings")[1] for _ in range(40)}) > 1
+
+
 def test_caddy_sends_no_requests_to_a_node_that_is_not_ready(start_https_proxy, start_node):
     paths = []
 
@@ -206,9 +221,9 @@ def test_caddy_sends_no_requests_to_a_node_that_is_not_ready(start_https_proxy, 
 
     with stub_server(refuse) as unready:
         address = start_https_proxy(caddy_command, unready, start_node().http)
-        # The first check has taken effect when a later one arrives.
+        # The API and the pages each have a check, which has taken effect when its next one arrives.
         checks = len(paths)
-        wait_until(lambda: len(paths) >= checks + 2, "Caddy checks the node")
+        wait_until(lambda: len(paths) >= checks + 4, "Caddy checks the node")
         assert {fetch(address, "/v1/listings")[0] for _ in range(30)} == {200}
     assert set(paths) == {"/readyz"}
 
@@ -350,6 +365,44 @@ def test_an_upgrade_moves_the_clients_to_the_gateways_when_one_is_ready(
     assert objects["Service", "shop"]["spec"]["selector"]["app.kubernetes.io/name"] == expected
 
 
+def pods(count, ready):
+    """Returns the fields of a StatefulSet. Kubernetes leaves out a count of 0."""
+    return {"spec": {"replicas": count}, "status": {"readyReplicas": ready} if ready else {}}
+
+
+@pytest.mark.parametrize("name, ready", [("shop", 2), ("shop", 0), ("shop-gateway", 2)])
+def test_the_chart_restarts_no_pods_while_one_is_not_ready(render_upgrade, name, ready):
+    def render(ready, values=""):
+        existing = {("StatefulSet", name): pods(3, ready)}
+        return render_upgrade(existing, "--set", f"gateways.replicas=3,{values}")
+
+    with pytest.raises(AssertionError, match=f"Only {ready} of the 3 pods of {name} ") as refusal:
+        render(ready)
+    revision = int(re.findall(r"--set rollUnreadyAtRevision=(\d+)", str(refusal.value))[0])
+    assert render(ready, f"rollUnreadyAtRevision={revision}") == render(3)
+    with pytest.raises(AssertionError, match="are ready"):
+        render(ready, f"rollUnreadyAtRevision={revision + 1}")
+
+
+def test_the_chart_adds_a_pod_while_another_is_not_ready(render_upgrade):
+    installed = chart_objects()["StatefulSet", "shop"]
+    existing = {("StatefulSet", "shop"): installed | pods(3, ready=2)}
+    grown = render_upgrade(existing, "--set", "replicas=4")["StatefulSet", "shop"]["spec"]
+    assert (grown["replicas"], grown["template"]) == (4, installed["spec"]["template"])
+    for change in "image=resalehub:2", "options.log.level=debug", "resources.limits.memory=8Gi":
+        with pytest.raises(AssertionError, match="Only 2 of the 3 pods"):
+            render_upgrade(existing, "--set", change)
+
+
+def test_the_chart_keeps_a_visitor_on_one_pod():
+    objects = chart_objects("--set", "httpRoute.host=a.example,httpRoute.parentRefs[0].name=public,"
+                                     "httpRoute.sessionPersistence.type=Cookie")
+    annotations = objects["Ingress", "shop"]["metadata"]["annotations"]
+    assert annotations["nginx.ingress.kubernetes.io/affinity"] == "cookie"
+    [rule] = objects["HTTPRoute", "shop"]["spec"]["rules"]
+    assert rule["sessionPersistence"] == {"type": "Cookie"}
+
+
 AUTOSCALED = "gateways.replicas=2,gateways.autoscaler.maxReplicas=4"
 
 
@@ -367,7 +420,7 @@ def test_the_autoscaler_only_adds_gateway_pods(tmp_path):
 
 
 def test_an_upgrade_keeps_the_pods_that_the_autoscaler_has_added(render_upgrade):
-    existing = {("StatefulSet", "shop-gateway"): {"spec": {"replicas": 3}}}
+    existing = {("StatefulSet", "shop-gateway"): pods(3, ready=3)}
     objects = render_upgrade(existing, "--set", AUTOSCALED)
     assert objects["StatefulSet", "shop-gateway"]["spec"]["replicas"] == 3
 
@@ -616,6 +669,12 @@ def test_the_demo_names_the_package_of_a_missing_pillow(release, unpacked):
     assert ended.returncode == 1
     assert "apt install python3-pil" in ended.stderr and "Traceback" not in ended.stderr
     assert "python3-pil" in run_tool("dpkg-deb", "--field", *release.glob("*.deb"), "Recommends")
+
+
+def test_the_check_of_the_image_follows_each_stage_of_the_dockerfile():
+    bases = set(re.findall(r"^FROM (\S+)", DOCKERFILE.read_text(), flags=re.M))
+    assert bases == {f"${argument}" for argument in image.SUBSTITUTES}
+    assert f"\nARG BASE=debian:{image.SUITE}-slim\n" in DOCKERFILE.read_text()
 
 
 @pytest.mark.skipif(not os.environ.get("RESALEHUB_FULL_SIZE"),
