@@ -15,6 +15,7 @@ import { queryClient, useMe } from './api/queries';
 import { hasSession } from './api/session';
 import { reportUncaught } from './api/uncaught';
 import Browse from './catalog/browse';
+import { reloadAfterFailedImport } from './failed_import';
 import { addTextFiles, useTexts } from './texts/language';
 import { HasRoute } from './ui/has_route';
 import { type LoadPage, page, toolPage } from './ui/lazy_page';
@@ -43,6 +44,7 @@ setTimeout(() => void loadInBackground().catch(() => undefined), 5000);
 const routes: RouteObject[] = [
   {
     element: <Shell />,
+    errorElement: <PageFailure />,
     children: [
       {
         id: 'pages',
@@ -161,6 +163,7 @@ function PageFailure() {
   const t = useTexts();
   const error = useRouteError() as Error;
   useEffect(() => reportUncaught(error), [error]);
+  useEffect(() => void reloadAfterFailedImport(error), [error]);
   return (
     <Page title={t.states.failed}>
       <Failure error={error} onRetry={() => location.reload()} />

@@ -6,6 +6,7 @@ import './styles/tokens.css';
 import './styles/base.css';
 
 import { reportUncaught } from './api/uncaught';
+import { reloadAfterFailedImport } from './failed_import';
 import { firstTextFiles, loadTextFile } from './texts/text_files';
 
 addEventListener('error', ({ error }) => reportUncaught(error));
@@ -25,9 +26,16 @@ async function start() {
   if (!CSS.supports('selector(:has(*))')) await (await import('./polyfills/has_selector')).imitateHas();
   if (!('toSpliced' in [] && 'timeout' in AbortSignal && 'requestSubmit' in HTMLFormElement.prototype))
     await import('./polyfills/built_ins');
-  void import('./main');
-  // The shop asks for these files again, and gets them without a further round trip.
-  for (const name of firstTextFiles) void loadTextFile(name, document.documentElement.lang);
+  await Promise.all([
+    import('./main'),
+    // The shop asks for these files again, and gets them without a further round trip.
+    ...firstTextFiles.map((name) => loadTextFile(name, document.documentElement.lang)),
+  ]);
+}
+
+function onFailedStart(error: unknown) {
+  reportUncaught(error);
+  void reloadAfterFailedImport(error);
 }
 
 // Safari has all this from version 15.4, Chrome from 108 and Firefox from 115. An older one keeps the server's page.
@@ -38,5 +46,5 @@ const isRecent =
   'at' in [] &&
   'hasOwn' in Object &&
   'structuredClone' in window;
-if (isRecent) void start();
+if (isRecent) start().catch(onFailedStart);
 else document.getElementById('old-browser')?.removeAttribute('hidden');
