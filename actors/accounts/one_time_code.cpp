@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/typed_entity.hpp"
 
@@ -28,6 +29,8 @@ std::optional<problem> refuse_until(instant end, problem refusal, const context&
 result<decision<event>> handle(const state& s, const issue& c, const context& ctx) {
   decision<event> d;
   if (std::ranges::count(s.codes, c.id, &sent_code::id) > 0) return d;
+  // `verify` needs no such check: it stores at most `tries_max` tries for a code that was issued.
+  if (ctx.is_disk_full && !c.signs_in_staff) return full_disk_problem();
   if (s.codes.size() == codes_per_h_max)
     TRY_VOID(refuse_until(s.codes.front().issued_at + std::chrono::hours{1},
                           {code::rate_limited, "too many codes were requested"}, ctx));
@@ -103,7 +106,7 @@ static const retention_rule retention{.time = &retention_times::sign_ins,
                                       .events = event_names<issued, failed, verified, burned>(),
                                       .as_disposable = as_disposable_recipient};
 RESALEHUB_ENTITY_KIND("one_time_code", .transitions = table.describe(), .hidden = {"hash"},
-                      .personal_data = personal_data_use::none, .at_trial_end = trial_fate::kept,
-                      .retention = &retention)
+                      .writes_on_full_disk = true, .personal_data = personal_data_use::none,
+                      .at_trial_end = trial_fate::kept, .retention = &retention)
 
 }  // namespace resalehub::one_time_code

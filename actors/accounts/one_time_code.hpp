@@ -48,6 +48,8 @@ struct issue {
   std::uint64_t hash;
   /// Empty for an address without an account, which must get the same responses but no message.
   std::optional<messaging::outgoing_message> message = {};
+  /// A member of staff has entered the right password. Only such a code is sent on a full disk.
+  since_format<10, bool> signs_in_staff = {};
 };
 /// Accepted once for each code. Refused with invalid_otp or otp_locked.
 struct verify {
@@ -55,7 +57,7 @@ struct verify {
   std::uint64_t hash;
   bool burns_others = false;  ///< a success makes the other codes invalid
 };
-RESALEHUB_DESCRIBE(issue, id, hash, message)
+RESALEHUB_DESCRIBE(issue, id, hash, message, signs_in_staff)
 RESALEHUB_DESCRIBE(verify, id, hash, burns_others)
 
 // -- events ---------------------------------------------------------------------------------------

@@ -66,6 +66,9 @@ struct context {
   /// settings: there are then no fields, no fee rules and no restrictions.
   settings_pointer settings = {};
   operating_pointer operations = {};  ///< null in a test without a node
+  /// The command is a client's, and the disk is nearly full. Other kinds than those with
+  /// `entity_kind::writes_on_full_disk` need not ask, because the host refuses their commands.
+  bool is_disk_full = false;
 
   /// Makes a new id in this slot. A decision that makes several ids must pass a different `number`
   /// for each.

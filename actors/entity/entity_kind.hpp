@@ -103,7 +103,8 @@ struct entity_kind {
   std::vector<event_type> event_types = {};  ///< the public events that this kind owns
   /// Secret members of state and events, which operators do not see.
   std::vector<std::string_view> hidden = {};
-  bool writes_on_full_disk = false;  ///< commands are accepted even if the disk is nearly full
+  /// Its rules get commands even if the disk is nearly full; see `context::is_disk_full`.
+  bool writes_on_full_disk = false;
   personal_data_use personal_data = personal_data_use::undeclared;
   trial_fate at_trial_end = trial_fate::undeclared;
   /// The timers of this kind wait after a jump of the clock (actors/runtime/host/clock_guard.hpp).

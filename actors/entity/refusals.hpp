@@ -16,6 +16,11 @@ inline problem caller_not_named_problem() {
   return {code::not_found, "this action is not available to this kind of caller"};
 }
 
+inline problem full_disk_problem() {
+  return {code::insufficient_storage,
+          "the server's disk is almost full: try again when the operator has added space"};
+}
+
 inline problem wrong_reply_problem() {
   return {code::internal, "the reply does not have the type that the entity's protocol names"};
 }

@@ -390,7 +390,16 @@ RESALEHUB_SENDERS(
     sent<erase_person>{sent_by::self | sent_by::entity<deletion_id>},
     sent<receive_answer>{sent_by::self})
 
+/// Staff must get in to read why the market has stopped. Anybody can have an account without a
+/// role, so such an account must not use up the last space.
+static bool is_allowed_on_full_disk(const state& s, const command& c) {
+  return !s.access.privileges.roles.empty() &&
+         is_one_of<open_session, rehash_password, refresh, prove_app_code, prove_passkey,
+                   end_session>(c);
+}
+
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  if (ctx.is_disk_full && !is_allowed_on_full_disk(s, c)) return full_disk_problem();
   return visit_one(
       [&]<class Command>(const Command& one) -> decision_result {
         constexpr bool of_registration =
@@ -585,19 +594,21 @@ static const retention_rule retention{
 /// Defined in user_queries.cpp.
 result<reply_value> ask(const state& s, const query& q, const context& ctx);
 
-RESALEHUB_ENTITY_KIND(
-    "user", .transitions = table.describe(),
-    .event_types = describe_events(user_events, dispute_alert_events, approval_alert_events,
-                                   change_alert_events, decline_alert_events, trouble_alert_events,
-                                   safeguard_alert_events, chargeback_alert_events,
-                                   work_alert_events, summary_alert_events, membership_events),
-    .hidden = {"password_hash", "app_seed"}, .personal_data = personal_data_use::exported_view,
-    .at_trial_end = trial_fate::kept, .retention = &retention,
-    .indexes = {staff_list::rule,
-                {"restricted", row_slot::id_ends_key},
-                {"staff", row_slot::id_ends_key},
-                {"members", row_slot::id_ends_key},
-                {"businesses", row_slot::id_ends_key, 8},
-                {"declarations", row_slot::id_in_index_name}})
+RESALEHUB_ENTITY_KIND("user", .transitions = table.describe(),
+                      .event_types = describe_events(user_events, dispute_alert_events,
+                                                     approval_alert_events, change_alert_events,
+                                                     decline_alert_events, trouble_alert_events,
+                                                     safeguard_alert_events,
+                                                     chargeback_alert_events, work_alert_events,
+                                                     summary_alert_events, membership_events),
+                      .hidden = {"password_hash", "app_seed"}, .writes_on_full_disk = true,
+                      .personal_data = personal_data_use::exported_view,
+                      .at_trial_end = trial_fate::kept, .retention = &retention,
+                      .indexes = {staff_list::rule,
+                                  {"restricted", row_slot::id_ends_key},
+                                  {"staff", row_slot::id_ends_key},
+                                  {"members", row_slot::id_ends_key},
+                                  {"businesses", row_slot::id_ends_key, 8},
+                                  {"declarations", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::user

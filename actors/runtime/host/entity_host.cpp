@@ -5,6 +5,7 @@
 #include <caf/send.hpp>
 #include <utility>
 
+#include "actors/entity/refusals.hpp"
 #include "actors/runtime/host/request_waits.hpp"
 #include "actors/runtime/inspection/inspection.hpp"
 #include "actors/runtime/row_slots.hpp"
@@ -34,17 +35,17 @@ bool is_proved_on_arrival(const request_envelope& request) {
   return request.mode == request_mode::query && request.needs_proof;
 }
 
-/// Returns true if the disk is nearly full and the request is a client's command that adds data.
-/// Timers and deliveries are accepted because they complete work that has begun, and some entity
-/// kinds because their commands free space or announce the full disk.
-bool is_refused_on_full_disk(const request_envelope& request, const host_ports& ports) {
+/// Returns true if the disk is nearly full and the request is a client's command. Timers and
+/// deliveries do not count, because they complete work that has begun.
+bool lacks_disk_space(const request_envelope& request, const host_ports& ports) {
   if (has_disk_space(ports, disk_space_level::low)) return false;
-  const bool completes = !request.trigger_key.empty() || request.record_refusal;
-  return is_command(request) && !completes && !ports.kinds(request.to.kind)->writes_on_full_disk;
+  return is_command(request) && request.trigger_key.empty() && !request.record_refusal;
 }
 
-problem full_disk_problem() {
-  return {code::insufficient_storage, "the disk of this partition's leader is almost full"};
+/// Some entity kinds get their commands nevertheless, because these free space, announce the full
+/// disk, or let staff sign in.
+bool is_refused_on_full_disk(const request_envelope& request, const host_ports& ports) {
+  return lacks_disk_space(request, ports) && !ports.kinds(request.to.kind)->writes_on_full_disk;
 }
 
 problem key_reused_problem() {
@@ -334,6 +335,7 @@ void entity_host::send_to_actor(std::uint64_t number, pending_request& entry, ca
   request.ctx.parts = ports_.parts;
   if (ports_.settings) request.ctx.settings = ports_.settings->current();
   request.ctx.operations = operations_of(ports_);
+  request.ctx.is_disk_full = lacks_disk_space(envelope, ports_);
   request.ctx.request = envelope.id;
   request.ctx.format = ports_.entities->cluster_format();
   request.ctx.keeps_reply_value = envelope.takes_reply_value;

@@ -99,11 +99,17 @@ handler_result send_code(const request_context& context, code_request& request,
                                   .values = "{}",
                                   .link = {}}},
                      .recipient = account.user_id};
+  if (request.purpose == code_purpose::sign_in && account.has_role &&
+      has_format<10>(shared.ports.entities.cluster_format()))
+    issue.signs_in_staff = true;
   const auto client = client_limit_key(context.request);
   for (const auto& [name, take] : admission::quotas_of_code(
            shared.options.sign_in.admission, client, request.user, request.address)) {
     const auto id = quota::derive_id(mac_of(shared.keys.code, name), context.parts());
-    CO_TRY_VOID(co_await context.call(context.gateway_request_to(id, take)));
+    const auto taken = co_await context.call(context.gateway_request_to(id, take));
+    // On a full disk, the recipient refuses all codes but a few an hour for the sign-in of staff.
+    if (!taken && !(issue.signs_in_staff && taken.problem().code == code::insufficient_storage))
+      co_return taken.problem();
   }
   CO_TRY_VOID(co_await context.call(context.gateway_request_to(recipient, issue)));
   const auto& server = is_sms ? shared.current().sms_url : shared.current().mail_url;
