@@ -8,6 +8,7 @@
 /// in the mailbox, so that one log entry and one round of responses cover all of them. With an
 /// empty mailbox, the actor flushes at once.
 
+#include <algorithm>
 #include <atomic>
 #include <caf/actor.hpp>
 #include <caf/event_based_actor.hpp>
@@ -154,9 +155,14 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   void on_conflict() override;
 
   /// Returns false for a follower whose disk is nearly full, because a leader's messages add
-  /// entries to its log. A leader accepts messages: those of its followers add nothing.
+  /// entries to its log. A leader accepts messages: those of its followers add nothing. If no node
+  /// has space, all accept them: reads need a majority, and a full leader adds few entries.
   bool accepts_raft_messages() const {
-    return replica_.is_leader() || has_disk_space(node_.host, disk_space_level::critical);
+    if (replica_.is_leader() || has_disk_space(node_.host, disk_space_level::critical)) return true;
+    const auto health = node_.health();
+    return health->nodes.size() > 1 && std::ranges::all_of(health->nodes, [&](const auto& one) {
+             return one.second.cause == ailment::little_space || !health->holds_replicas(one.first);
+           });
   }
   bool accepts_requests() const {
     return host_.is_leading() && !handover_ && knows_the_time(node_.clock.state());

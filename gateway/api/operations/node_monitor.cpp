@@ -4,6 +4,14 @@
 #include <tuple>
 
 namespace resalehub {
+namespace {
+
+std::string describe_free_space(const node& running) {
+  return "On its disk, " + std::to_string(running.disk_space().free_bytes) +
+         " bytes are free. Free some space, or enlarge the disk.";
+}
+
+}  // namespace
 
 void node_monitor::attach_node(node& running) {
   add_metrics(running.metrics());
@@ -25,12 +33,15 @@ std::string node_monitor::not_ready_reason() const {
   const auto outage = running->describe_outage();
   if (running->disk_space().level == disk_space_level::enough)
     return outage.empty() ? node_status::not_ready_reason() : outage;
-  return (outage.empty() ? "" : outage + " ") + "On its disk, " +
-         std::to_string(running->disk_space().free_bytes) + " bytes are free.";
+  return (outage.empty() ? "" : outage + " ") + describe_free_space(*running);
 }
 
 std::string node_monitor::ready_remark() const {
-  return node_.load()->admin().health()->own().sentence;
+  auto& running = *node_.load();
+  auto remark = running.admin().health()->own().sentence;
+  if (running.disk_space().level == disk_space_level::enough) return remark;
+  if (!remark.empty()) remark += remark.ends_with('.') ? " " : ". ";
+  return remark + describe_free_space(running);
 }
 
 std::string node_monitor::metrics_text() const { return resalehub::metrics_text(all_); }
