@@ -136,10 +136,11 @@ void diagnose_limits(const options& set, diagnosis& out) {
   rlimit files{};
   ::getrlimit(RLIMIT_NOFILE, &files);
   const auto connections = public_connections_within(files.rlim_cur);
-  out.recommend(std::cmp_greater_equal(connections, *set.limits_connections),
-                "limit of open files: " + std::to_string(files.rlim_cur),
-                "It allows only " + std::to_string(connections) +
-                    " connections. Raise it (ulimit -n, LimitNOFILE), or lower limits.connections.");
+  out.recommend(
+      std::cmp_greater_equal(connections, *set.limits_connections),
+      "limit of open files: " + std::to_string(files.rlim_cur),
+      "It allows only " + std::to_string(connections) +
+          " connections. Raise it (ulimit -n, LimitNOFILE), or lower limits.connections.");
 
   if (rlimit size{}; ::getrlimit(RLIMIT_FSIZE, &size) == 0 && size.rlim_cur != RLIM_INFINITY)
     out.recommend(false, "limit on the size of a file: " + std::to_string(size.rlim_cur) + " bytes",
@@ -219,6 +220,13 @@ void diagnose_backups(const options& set, const start_report& start, clock_port&
   const auto newest = location->load_newest_intact();
   if (!newest) return out.require(false, subject, newest.problem().detail);
   const auto* advice = "Look for backup_failed in the log of the node that leads partition 0.";
+  // Another node may have taken over the schedule since this one has failed.
+  auto failure = read_last_backup_failure(set);
+  if (failure && (!has_backup_schedule(set) || failure->at <= location->current_until()))
+    failure.reset();
+  if (failure)
+    out.recommend(false, subject + ": the attempt of " + to_rfc3339(failure->at) + " has failed",
+                  failure->detail + " Remove this cause; the node tries again by itself.");
   if (!*newest)
     return out.recommend(false, subject + ": none yet",
                          has_backup_schedule(set)
@@ -233,8 +241,8 @@ void diagnose_backups(const options& set, const start_report& start, clock_port&
   const auto age = clock.now() - manifest.source.moment;
   const bool is_scheduled = has_backup_schedule(set);
   out.recommend(
-      clock.now() - location->current_until() <=
-          (is_scheduled ? scheduled_backup_age_max(set) : manual_age_max),
+      !failure && clock.now() - location->current_until() <=
+                      (is_scheduled ? scheduled_backup_age_max(set) : manual_age_max),
       subject + ": the newest is of " + to_rfc3339(manifest.source.moment) + ", " +
           std::to_string(age.count() / 60'000) + " min old",
       is_scheduled ? advice : "Run `resalehub backup create`, or set backup.interval_ms.");

@@ -1,10 +1,15 @@
 #include "app/backup/backup_schedule.hpp"
 
+#include <filesystem>
+
 #include "app/backup/rehearsal.hpp"
 #include "app/backup/running_market.hpp"
 #include "app/live_defaults.hpp"
+#include "base/encoding/json.hpp"
 #include "base/log.hpp"
 #include "base/this_thread.hpp"
+#include "storage/data_directory.hpp"
+#include "storage/health/directory_marks.hpp"
 
 namespace resalehub {
 namespace {
@@ -13,6 +18,8 @@ namespace {
 constexpr milliseconds backup_head_start{300};
 /// The wall clock may jump, so the thread looks at it again after this time.
 constexpr milliseconds schedule_pause_max{5000};
+/// This file is in the data folder, because the backups' location may be what fails.
+constexpr auto backup_failure_file = "backup-failure";
 
 /// Local backups share the disk with the data, so few of them are kept.
 thinning_rule thinning_rule_of(const options& set) {
@@ -159,19 +166,32 @@ void backup_schedule::back_up(node& running, const std::string& admin_address, i
                 {{"moment", to_rfc3339(made->moment)},
                  {"full", made->is_full ? "yes" : "no"},
                  {"added_bytes", made->added_bytes}});
+    std::error_code ignored;  // the file is usually missing
+    std::filesystem::remove(*options_->data_dir + "/" + backup_failure_file, ignored);
     const std::lock_guard lock(mutex_);
     status_ = {.since = status_.since, .has_written = true, .succeeded_at = running.clock().now()};
     attempts.note(true);
   } else if (made.problem().code == code::market_restored) {
     running.stop_replaced_cluster("writes its backups to " + *options_->backup_location);
   } else if (pause({})) {
+    const backup_failure failure{.at = running.clock().now(), .detail = made.problem().detail};
+    // If the data folder takes no file either, `doctor` reports that instead.
+    std::ignore = write_file_atomically(*options_->data_dir, backup_failure_file, to_json(failure));
     ++failures_;
     log_event(log_level::error, "backup_failed", {{"why", made.problem().detail}});
     const std::lock_guard lock(mutex_);
-    status_.failure = {.at = running.clock().now(), .detail = made.problem().detail};
+    status_.failure = failure;
     attempts.note(false);
     latest_.manifest.reset();  // only a written backup proves that the location works again
   }
+}
+
+std::optional<backup_failure> read_last_backup_failure(const options& set) {
+  const auto stored = read_mark(*set.data_dir, backup_failure_file);
+  if (!stored) return std::nullopt;
+  const auto failure = from_json<backup_failure>(*stored);
+  if (!failure) return std::nullopt;
+  return *failure;
 }
 
 void backup_schedule::back_up_to_old_location(node& running, const std::string& admin_address) {

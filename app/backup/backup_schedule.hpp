@@ -84,4 +84,8 @@ class backup_schedule {
   std::thread thread_;
 };
 
+/// Returns why the last scheduled backup of the node in `data_dir` has failed, or nothing if it has
+/// succeeded. Another process may call this, also while the node is stopped.
+std::optional<backup_failure> read_last_backup_failure(const options& set);
+
 }  // namespace resalehub

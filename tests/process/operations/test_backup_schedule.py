@@ -3,6 +3,8 @@
 import concurrent.futures
 import datetime
 import os
+import re
+import subprocess
 import threading
 import time
 
@@ -51,6 +53,23 @@ def test_backups_are_scheduled_and_watched(backups, start_node):
 
     backups.create(node)  # takes turns with the schedule
     assert metric(node, "resalehub_backup_failures_total") == 0
+
+
+def test_doctor_names_failing_backups_although_the_newest_is_recent(backups, start_node, tmp_path):
+    node = start_node(SCHEDULE | backups.options | {"backup.rehearsal_interval_ms": 0})
+    wait_for_backup_after(backups, 0)
+    # Each backup writes the catalog under this name first.
+    obstacle = tmp_path / "backups/catalog.unfinished"
+    wait_until(lambda: subprocess.call(["mkdir", obstacle]) == 0, "no backup is being written")
+    Market(node.http, node.admin).seller()
+    wait_until(lambda: metric(node, "resalehub_backup_failures_total") >= 2, "backups fail", 30)
+    printed = run_with_options(node, "doctor")[1]
+    assert "ok       backups in" not in printed
+    assert re.search(r"warning  backups in .* has failed\n.*catalog", printed), printed
+
+    obstacle.rmdir()
+    wait_until(lambda: "ok       backups in" in run_with_options(node, "doctor")[1],
+               "doctor finds that backups work again", 30, 0.5)
 
 
 def test_an_idle_market_writes_no_further_backups(backups, start_node):
