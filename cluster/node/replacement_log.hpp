@@ -1,9 +1,11 @@
 #pragma once
-/// Writes to the log when the replicas of a dead or full node are being rebuilt on other nodes,
-/// when no node can take them, and when they are rebuilt. Each of these lines appears once for a
-/// failure, on the node that runs the cluster. Only its controller actor calls this.
+/// Writes to the log when the replicas of a dead or full node are being rebuilt on other nodes, or
+/// no node can take them. Each line appears once for a failure, on the node that runs the cluster.
+/// Only its controller actor calls this. `health_watch` logs the end, on every node.
 
 #include <map>
+#include <set>
+#include <utility>
 
 #include "cluster/placement/controller.hpp"
 
@@ -15,12 +17,8 @@ class replacement_log {
   void update(const controller::view& record, const placement::cluster_view& cluster);
 
  private:
-  struct logged_lines {
-    bool is_rebuilding = false;
-    bool lacks_spare = false;
-  };
-
-  std::map<node_number, logged_lines> failures_;
+  /// For each failed node, the pairs of `is_dead` and `has_spare` that were logged.
+  std::map<node_number, std::set<std::pair<bool, bool>>> logged_;
 };
 
 }  // namespace resalehub

@@ -128,7 +128,9 @@ class placement_planner {
         auto& failed = found[node.number];
         failed.is_dead = node.dead;
         ++failed.voters;
-        failed.has_spare = failed.has_spare || std::ranges::any_of(usage_by_node_, is_spare);
+        const bool has_successor = group.members.voters.size() > options_.replication;
+        failed.has_spare =
+            failed.has_spare || has_successor || std::ranges::any_of(usage_by_node_, is_spare);
       }
     return found;
   }

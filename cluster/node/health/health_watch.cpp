@@ -42,7 +42,18 @@ health_watch::health_watch(node_context& node)
 
 // -- inputs ---------------------------------------------------------------------------------------
 
+void health_watch::log_rebuilt_replicas(const roster& known) const {
+  for (const auto& [node, name] : health_.names) {
+    const bool has_failed =
+        health_.has_lost(node) || health_.ailment_of(node) == ailment::little_space;
+    if (has_failed && health_.holds_replicas(node) && !holds_replicas(known, node))
+      log_event(log_level::info, "replicas_rebuilt", {{"name", name}});
+  }
+}
+
 void health_watch::on_roster(const roster& known) {
+  // Version 1 is the list from the response to a join, which says nothing about replicas.
+  if (std::exchange(knows_replica_holders_, known.version > 1)) log_rebuilt_replicas(known);
   std::map<node_number, watched_peer> kept;
   health_.names = {{health_.self, node_.options.join_request.name}};
   for (const auto& one : known.nodes) {

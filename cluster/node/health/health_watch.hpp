@@ -35,6 +35,7 @@ class health_watch {
     steady_instant relayed_until{};
   };
 
+  void log_rebuilt_replicas(const roster& known) const;
   void accept_vitals(const node_vitals& vitals);
   void measure_disk();
   void measure_timers();
@@ -56,6 +57,7 @@ class health_watch {
   std::uint64_t timers_fired_ = 0;
   steady_instant links_count_from_{};
   bool is_in_maintenance_ = false;
+  bool knows_replica_holders_ = false;
   ailment local_cause_ = ailment::none;
   bool has_news_ = true;  ///< something has changed that the peers should know
 };
