@@ -1,6 +1,7 @@
 resalehub_test(cluster
   node/idle_partitions_test.cpp
   node/command_waves_test.cpp
+  node/diagnosis_test.cpp
   node/push_routes_test.cpp
   node/request_forwarder_test.cpp
   node/row_follower_test.cpp
@@ -19,6 +20,7 @@ target_link_libraries(cluster_test PRIVATE resalehub_simulated_disk resalehub_se
 
 resalehub_test(placement
   placement/controller_test.cpp
+  placement/full_disks_test.cpp
   placement/labels_test.cpp
   placement/placement_convergence_test.cpp
   placement/placement_test.cpp

@@ -184,7 +184,7 @@ add_executable(fault_matrix_test scenarios/fault_matrix_test.cpp)
 target_link_libraries(fault_matrix_test PRIVATE resalehub_test_main resalehub_kit)
 add_executable(simulated_cluster_test scenarios/cluster_test.cpp scenarios/failover_test.cpp scenarios/idle_test.cpp
   scenarios/moderation_outage_test.cpp scenarios/split_test.cpp scenarios/regions_test.cpp scenarios/upgrade_test.cpp
-  scenarios/long_absence_test.cpp scenarios/sick_nodes_test.cpp
+  scenarios/long_absence_test.cpp scenarios/sick_nodes_test.cpp scenarios/healing_test.cpp
   scenarios/roles_test.cpp scenarios/soak_test.cpp scenarios/versions_test.cpp)
 target_link_libraries(simulated_cluster_test PRIVATE resalehub_test_main resalehub_kit)
 

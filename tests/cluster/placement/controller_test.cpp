@@ -66,6 +66,16 @@ TEST_CASE("the controller is one entity of partition 0") {
   CHECK(awake->decide(packed(command{joining("ann", "k1")}), {controller_id(), system}).ok());
 }
 
+TEST_CASE("a node without replicas cannot lead in place of one in maintenance") {
+  const set_maintenance order{.node = 1};
+  after(members_recorded{{members_on(0, {1}, 5)}})
+      .when(system, order)
+      .refused(code::invalid_transition);
+  after(members_recorded{{members_on(0, {1, 2}, 5)}})
+      .when(system, order)
+      .then(maintenance_set{1, true});
+}
+
 TEST_CASE("gateway nodes cannot take over data") {
   auto gateway = announcing(2, "bob", "k2");
   gateway.profile.role = node_role::gateway;
