@@ -156,7 +156,7 @@ run_result run(run_options options, schedule faults, trace& log) {
     options.machines = std::max(options.machines, 3u);
     shorten_fault_phase(options, faults, 8000);
   }
-  if (options.has_lasting_faults()) options.machines = std::max(options.machines, 3u);
+  if (options.has_lasting_faults()) options.machines = count_lasting_machines(options);
   // Where "searches" has a run to itself, some nodes must lack partitions, so that they copy them.
   const bool has_gateways = std::ranges::count(options.workloads, "searches") > 0 &&
                             std::ranges::all_of(options.workloads, [](const std::string& name) {
@@ -166,8 +166,7 @@ run_result run(run_options options, schedule faults, trace& log) {
   simulated_cluster cluster(options, log, kinds);
   for (machine_number gateways = 0; has_gateways && gateways < options.seed % 3; ++gateways)
     cluster.at(2 + gateways).persisted.profile.role = controller::node_role::gateway;
-  if (options.has_lasting_faults() && draw_sick_machines(options).count() > 1)
-    cluster.options_of_nodes().placement.replication = options.machines;
+  if (options.has_lasting_faults()) prepare_for_lasting_faults(cluster);
   if (has_auction) {
     cluster.environment().has_settings = true;
     cluster.environment().auctions =

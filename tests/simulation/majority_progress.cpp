@@ -1,6 +1,7 @@
 #include "tests/simulation/majority_progress.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "actors/catalog/question.hpp"
 #include "actors/runtime/feed/event_scan.hpp"
@@ -21,6 +22,26 @@ constexpr virtual_ns round_ns = 400 * millisecond_ns;
 constexpr virtual_ns normal_response_ns = 50 * millisecond_ns;
 constexpr virtual_ns delivery_ns = 5 * second_ns;
 constexpr retry_policy single_attempt{.timeout_ms = 0};
+
+/// A run with spare nodes has five data nodes, and gateways on the other machines.
+constexpr std::uint32_t spare_run_data_machines = 5;
+constexpr std::uint32_t spare_run_machines = 8;
+/// A failed node is replaced after 8 s, and its replicas must be rebuilt within this time.
+constexpr virtual_ns healing_ns = 40 * second_ns;
+
+bool has_spare_nodes(const run_options& options) { return options.seed % 3 == 0; }
+
+machine_set gateways_of_spare_run() {
+  return machine_set::first(spare_run_machines) - machine_set::first(spare_run_data_machines);
+}
+
+machine_set draw_sick_machines(const run_options& options) {
+  random_stream random(options.seed, "lasting/machines");
+  auto order = machine_set::first(options.machines).list();
+  random.shuffle(order);
+  return options.machines >= 5 && random.below(2) == 0 ? machine_set{order[0], order[1]}
+                                                       : machine_set{order[0]};
+}
 
 fault draw_lasting_fault(machine_number sick, machine_set all, random_stream& random) {
   fault one{.at_ms = random.between(0, fault_start_ms_max),
@@ -48,11 +69,12 @@ fault draw_lasting_fault(machine_number sick, machine_set all, random_stream& ra
   return one;
 }
 
-/// Each round sends a transfer and a question, whose event goes through the feeds, to one node
-/// that is ready. Nothing is repeated.
+/// Each round sends a transfer and a question, whose event goes through the feeds, to one of
+/// `machines` that is ready, as most of them must be. Nothing is repeated.
 class progress_check final : public client_workload {
  public:
-  explicit progress_check(simulated_cluster& cluster) : client_workload(cluster, {"majority"}) {}
+  progress_check(simulated_cluster& cluster, machine_set machines)
+      : client_workload(cluster, {"majority"}), machines_(machines) {}
 
   void check() override {
     for (std::uint32_t n = 0; n < 2 * cluster_.options().partitions; ++n) open_account(n);
@@ -82,9 +104,9 @@ class progress_check final : public client_workload {
 
   machine_number choose_ready_machine() {
     std::vector<machine_number> ready;
-    for (machine_number at = 1; at <= cluster_.machines(); ++at)
+    for (const auto at : machines_.list())
       if (cluster_.is_up(at) && cluster_.at(at).running->actors().ready()) ready.push_back(at);
-    if (2 * ready.size() <= cluster_.machines())
+    if (2 * ready.size() <= machines_.count())
       fail("only " + std::to_string(ready.size()) + " nodes are ready");
     return ready.empty() ? 1 : random_.one_of(ready);
   }
@@ -142,6 +164,7 @@ class progress_check final : public client_workload {
     return "the log of an account lacks " + std::to_string(sent_ - events.size()) + " events";
   }
 
+  const machine_set machines_;
   const user_id seller_{static_cast<slot_number>(random_.below(slots_max)),
                         derive_ulid("majority seller")};
   std::vector<accounts::account_id> accounts_;
@@ -149,28 +172,109 @@ class progress_check final : public client_workload {
   std::vector<virtual_ns> response_times_;
 };
 
-}  // namespace
-
-machine_set draw_sick_machines(const run_options& options) {
-  random_stream random(options.seed, "lasting/machines");
-  auto order = machine_set::first(options.machines).list();
-  random.shuffle(order);
-  return options.machines >= 5 && random.below(2) == 0 ? machine_set{order[0], order[1]}
-                                                       : machine_set{order[0]};
-}
-
-void check_majority_progress(simulated_cluster& cluster) {
+/// Gives each of `sick` faults towards `running`, and checks the progress of `serving`.
+void check_with_sick_machines(simulated_cluster& cluster, machine_set sick, machine_set running,
+                              machine_set serving) {
   random_stream random(cluster.options().seed, "lasting/faults");
   schedule faults;
-  for (const auto sick : draw_sick_machines(cluster.options()).list())
+  for (const auto machine : sick.list())
     for (auto count = random.between(1, 2); count > 0; --count)
-      faults.push_back(draw_lasting_fault(sick, machine_set::first(cluster.machines()), random));
-  cluster.end_faults();
-  cluster.make_steady();
+      faults.push_back(draw_lasting_fault(machine, running, random));
   cluster.schedule_faults(faults);
   for (const auto& one : faults) ++cluster.counts()["lasting " + std::string{name_of(one.kind)}];
   cluster.run_for(std::ranges::max(faults, {}, &fault::at_ms).at_ms * millisecond_ns + coping_ns);
-  if (!cluster.first_violation()) progress_check{cluster}.check();
+  if (!cluster.first_violation()) progress_check{cluster, serving}.check();
+}
+
+/// Returns an empty text if `well` are all well, and have all voters of each partition.
+std::string find_missing_repair(simulated_cluster& cluster, machine_set well) {
+  std::set<node_number> nodes;
+  for (const auto at : well.list()) {
+    if (!cluster.is_up(at)) return "n" + std::to_string(at) + " does not run";
+    const auto health = cluster.at(at).running->actors().health();
+    if (is_sickness(health->own().cause))
+      return "a node with working peers is sick: " + health->own().sentence;
+    nodes.insert(health->self);
+  }
+  const auto is_well = [&](member_number voter) { return nodes.contains(node_of(voter)); };
+  for (keys::partition_number p = 0; p < cluster.partition_count(); ++p) {
+    const auto known = cluster.members_of(p);
+    if (!known || known->members.is_joint_consensus() ||
+        known->members.voters.size() != cluster.options_of_nodes().placement.replication ||
+        !std::ranges::all_of(known->members.voters, is_well))
+      return "partition " + std::to_string(p) + " has not regained its replicas";
+  }
+  return {};
+}
+
+bool wait_for_repair(simulated_cluster& cluster, machine_set well) {
+  const auto deadline = cluster.time().now() + healing_ns;
+  while (!cluster.first_violation()) {
+    cluster.run_for(second_ns);
+    const auto missing = find_missing_repair(cluster, well);
+    if (missing.empty()) return true;
+    if (cluster.time().now() >= deadline) cluster.report_violation("L5", missing);
+  }
+  return false;
+}
+
+void stop_machine(simulated_cluster& cluster, machine_number which) {
+  cluster.at(which).down = true;
+  cluster.crash(cluster.at(which));
+}
+
+void set_disk_space(simulated_cluster& cluster, machine_set which, disk_space_level level) {
+  for (const auto at : which.list())
+    if (cluster.is_up(at)) cluster.at(at).running->actors().set_disk_space_level(level);
+}
+
+/// The gateways stop, and then two data nodes die or fill up, one after the other. The three that
+/// are left must regain all replicas, and bear a sick one like any cluster of three.
+void check_with_spare_nodes(simulated_cluster& cluster) {
+  random_stream random(cluster.options().seed, "lasting/spares");
+  auto well = machine_set::first(spare_run_data_machines);
+  machine_set full;
+  cluster.run_for(10 * second_ns);  // until the last effects of the ordinary faults have passed
+  for (const auto gateway : gateways_of_spare_run().list()) stop_machine(cluster, gateway);
+  for (int failures = 0; failures < 2; ++failures) {
+    const auto failed = random.one_of(well.list());
+    well = well - machine_set{failed};
+    const bool dies = random.below(2) == 0;
+    ++cluster.counts()[dies ? "lasting dead nodes" : "lasting full disks"];
+    if (dies) {
+      stop_machine(cluster, failed);
+    } else {
+      full.add(failed);
+      set_disk_space(cluster, {failed}, static_cast<disk_space_level>(random.between(1, 3)));
+    }
+    if (!wait_for_repair(cluster, well)) return;
+  }
+  check_with_sick_machines(cluster, {random.one_of(well.list())}, well | full, well);
+  set_disk_space(cluster, full, disk_space_level::enough);
+}
+
+}  // namespace
+
+std::uint32_t count_lasting_machines(const run_options& options) {
+  return has_spare_nodes(options) ? spare_run_machines : std::max(options.machines, 3u);
+}
+
+void prepare_for_lasting_faults(simulated_cluster& cluster) {
+  if (has_spare_nodes(cluster.options())) {
+    for (const auto gateway : gateways_of_spare_run().list())
+      cluster.at(gateway).persisted.profile.role = controller::node_role::gateway;
+  } else if (draw_sick_machines(cluster.options()).count() > 1) {
+    // Otherwise some partition would have no healthy majority.
+    cluster.options_of_nodes().placement.replication = cluster.machines();
+  }
+}
+
+void check_majority_progress(simulated_cluster& cluster) {
+  cluster.end_faults();
+  cluster.make_steady();
+  if (has_spare_nodes(cluster.options())) return check_with_spare_nodes(cluster);
+  const auto all = machine_set::first(cluster.machines());
+  check_with_sick_machines(cluster, draw_sick_machines(cluster.options()), all, all);
 }
 
 }  // namespace resalehub::simulation
