@@ -173,7 +173,8 @@ bool node_actors::ready() const {
   if (node.outages.is_in_outage() && node.can_serve()) return false;
   const auto space = node.disk_space.load(std::memory_order_relaxed);
   const bool leads = std::find(node.leads.begin(), node.leads.end(), true) != node.leads.end();
-  return space == disk_space_level::enough || (space == disk_space_level::low && leads);
+  // A full node leads only if no better one can, and the market must then stay readable.
+  return space == disk_space_level::enough || leads;
 }
 
 std::string node_actors::describe_outage() const {
