@@ -61,6 +61,7 @@ caf::behavior peer_router_actor::make_behavior() {
             }
           },
           [this](peer_connected peer) {
+            pushes_.check_for_restored_link(peer.node, peer.incarnation);
             connected_.insert(peer.node);
             node_.clock.on_connected(peer.node);
             health_.on_connected(peer.node, peer.incarnation);
