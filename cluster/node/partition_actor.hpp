@@ -155,14 +155,16 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   void on_conflict() override;
 
   /// Returns false for a follower whose disk is nearly full, because a leader's messages add
-  /// entries to its log. A leader accepts messages: those of its followers add nothing. If no node
-  /// has space, all accept them: reads need a majority, and a full leader adds few entries.
+  /// entries to its log. A leader accepts messages: those of its followers add nothing. If the
+  /// voters with space are no majority, all accept them: reads and the move to a new node need one.
   bool accepts_raft_messages() const {
     if (replica_.is_leader() || has_disk_space(node_.host, disk_space_level::critical)) return true;
     const auto health = node_.health();
-    return health->nodes.size() > 1 && std::ranges::all_of(health->nodes, [&](const auto& one) {
-             return one.second.cause == ailment::little_space || !health->holds_replicas(one.first);
-           });
+    const auto& voters = replica_.members().voters;
+    const auto full = std::ranges::count_if(voters, [&](member_number voter) {
+      return health->ailment_of(node_of(voter)) == ailment::little_space;
+    });
+    return !voters.empty() && 2 * full >= std::ssize(voters);
   }
   bool accepts_requests() const {
     return host_.is_leading() && !handover_ && knows_the_time(node_.clock.state());
