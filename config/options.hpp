@@ -683,8 +683,8 @@ struct options {
       "cluster.replace_after_ms",
       300'000,
       {1000, 604'800'000},
-      "How long a node may be unreachable. Afterwards other nodes get new copies of its "
-      "replicas."};
+      "How long a node may be unreachable or short of disk space. Afterwards other nodes get new "
+      "copies of its replicas."};
   option<milliseconds> cluster_format_delay_ms{
       all,
       "cluster.format_delay_ms",
