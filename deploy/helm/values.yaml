@@ -38,8 +38,6 @@ options:
     # which most clusters take their pods' addresses. Replace them with your pods' network if it is
     # another one, or if visitors come from private networks: they could forge their address.
     trusted_proxies: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10, "fc00::/7"]
-  limits:
-    connections_per_address: 20000
 
 storage:
   size: 20Gi

@@ -271,7 +271,7 @@ def test_the_nodes_of_the_compose_file_serve_a_chat_behind_a_proxy(containers, p
 def render_chart(*words, **more):
     return run_tool("helm", "template", "shop", DEPLOY / "helm", "--set",
                     "image=resalehub:1,bootstrap=true,options.stage=staging,"
-                    "options.limits.connections_per_address=99,"
+                    "options.limits.connections_per_s=99,"
                     "options.messaging.site_url=https://www.shop.example,"
                     "ingress.host=shop.example", *words, **more)
 
