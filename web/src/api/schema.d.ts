@@ -7792,11 +7792,11 @@ export interface components {
         checklist_subject: "settings" | "legal_pages" | "mail" | "payments" | "backups" | "labels" | "duties";
         checkout_complete_body_request: {
             payment_method?: string | null;
+            expected_total?: components["schemas"]["price"] | null;
         };
         checkout_completion_body_request: {
             payment_method?: string | null;
             expected_total?: components["schemas"]["price"] | null;
-            check_parcels?: boolean | null;
         };
         checkout_shipping_choice_request: {
             seller_id: string;
@@ -7969,6 +7969,8 @@ export interface components {
             no_debit_until: string | null;
             no_purchase_until: string | null;
             warned_payment_ids: string[] | null;
+            currency: string;
+            debit_currency: string;
         };
         currency_statement: {
             opening_balance: components["schemas"]["money"];
@@ -9953,6 +9955,7 @@ export interface components {
         payment_body_request: {
             checkout_id: string;
             payment_method: string;
+            expected_total?: components["schemas"]["price"] | null;
         };
         payment_chargeback_view: {
             provider_ref: string;
@@ -20083,6 +20086,7 @@ export interface operations {
                 cursor?: string;
                 status?: "draft" | "published" | "paused" | "sold_out" | "closed" | "pending_review" | "changes_requested" | "rejected" | "expired";
                 q?: string;
+                sku?: string;
             };
             header?: never;
             path?: never;
