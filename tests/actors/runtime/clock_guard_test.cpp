@@ -9,11 +9,18 @@ using namespace std::chrono_literals;
 
 constexpr milliseconds a_month = std::chrono::days{30};
 
+clock_voters first_nodes(std::size_t count) {
+  clock_voters voters;
+  for (std::uint32_t peer = 2; peer <= count; ++peer) voters.peers.insert(peer);
+  return voters;
+}
+
 /// The guard of node 1, with a system clock that the test moves.
 class guarded_node final : private clock_port {
  public:
   explicit guarded_node(std::size_t nodes, milliseconds wrong_by = 0ms)
-      : offset(wrong_by), guard(*this, {.skew_max = 30s, .jump_hold = 1h}, nodes, metrics_) {}
+      : offset(wrong_by),
+        guard(*this, {.skew_max = 30s, .jump_hold = 1h}, first_nodes(nodes), metrics_) {}
 
   instant true_time() const { return instant{1'800'000'000'000} + elapsed_; }
   void run_for(milliseconds time) {
