@@ -256,7 +256,25 @@ def test_a_total_that_another_tab_has_changed_is_shown_before_it_is_paid(browse,
     page.goto(f"/checkouts/{checkout['id']}")
     page.route("**/complete", change_before_the_payment, times=1)
     button(page, "Pay €45.00").click()
-    expect(page.get_by_text("The price has just changed")).to_be_visible()
+    expect(page.get_by_text("The total is now €49.90")).to_be_visible()
+    assert ada.get_checkout(checkout)["payment_id"] is None
+    button(page, "Pay €49.90").click()
+    wait_until(lambda: ada.get_checkout(checkout)["status"] == "completed", "the checkout is paid")
+
+
+def test_an_address_that_another_tab_has_changed_is_shown_before_the_payment(browse, market):
+    sam, ada = market.seller(), market.person()
+    options = [{"method": "standard", "price": euros(490)}]
+    checkout = ada.check_out(sam.sell(shipping_options=options))
+    path, shipments = f"/v1/checkouts/{checkout['id']}", [{"seller_id": sam.id, "method": "standard"}]
+    ada.api.patch(path, {"address": RECIPIENT, "shipments": shipments}).expect(200)
+    page = browse(ada)
+    page.goto(f"/checkouts/{checkout['id']}")
+    expect(button(page, "Pay €49.90")).to_be_enabled()
+    ada.api.patch(path, {"address": RECIPIENT | {"line1": "99 Other Road"}}).expect(200)
+    button(page, "Pay €49.90").click()
+    expect(page.get_by_text("The address has just been changed")).to_be_visible()
+    expect(page.get_by_text("99 Other Road")).to_be_visible()
     assert ada.get_checkout(checkout)["payment_id"] is None
     button(page, "Pay €49.90").click()
     wait_until(lambda: ada.get_checkout(checkout)["status"] == "completed", "the checkout is paid")

@@ -37,10 +37,11 @@ import { PushSwitch } from '../ui/push';
 /** Instead of a method, for a purchase that costs nothing. */
 const noPayment = 'none';
 
-/** The buyer's choice, with the total that the button showed. Another tab can change the checkout's total. */
+/** The buyer's choice, with what the page showed. Another tab can change the checkout. */
 interface Consent {
   method: string;
   total: Money;
+  address: Checkout['address'];
 }
 
 /** States that end by themselves. */
@@ -103,7 +104,19 @@ function Steps({ checkout }: { checkout: Checkout }) {
     if (isOpen) startReserving();
   }, [isOpen, startReserving]);
 
-  const pay = usePaymentRequest(checkout.id, async ({ method: payment_method, total: expected_total }: Consent) => {
+  /** If the read fails, the payment's own request reports that. */
+  async function hasOtherAddress({ address }: Consent) {
+    if (!address) return false;
+    const now = await bodyOf(api.GET('/v1/checkouts/{id}', { params: { path: params.path } })).catch(() => null);
+    return now?.status === 'reserved' && !now.payment_id && JSON.stringify(now.address) !== JSON.stringify(address);
+  }
+  const pay = usePaymentRequest(checkout.id, async (consent: Consent) => {
+    if (await hasOtherAddress(consent)) {
+      await client.invalidateQueries();
+      notify(t.checkout.addressChanged);
+      return;
+    }
+    const { method: payment_method, total: expected_total } = consent;
     const body = payment_method === noPayment ? { expected_total } : { payment_method, expected_total };
     setTimeout(reload, 1000); // shows that the payment has begun
     try {
@@ -250,6 +263,8 @@ function refusalText(t: Texts, error: Error): string {
   const meta = error instanceof Problem ? error.meta : {};
   if (meta.reason === 'too_many_declines' && !meta.retry_after_ms) return t.checkout.tooManyDeclines;
   if (meta.decline_code === 'debit_too_large') return t.checkout.debitTooLarge;
+  if (error instanceof Problem && error.code === 'price_changed' && meta.new)
+    return t.checkout.totalChanged({ price: formatMoney(meta.new as Money) });
   if (meta.min) return t.checkout.belowMinimum({ price: formatMoney(meta.min as Money) });
   return problemText(t, error);
 }
@@ -283,9 +298,9 @@ function Payment({ checkout, obstacle, isPending: isPaying, error, onPay }: Paym
   const isUntried = error instanceof Problem && (error.status === 429 || error.code === 'price_changed');
   const refusal = declined && !isUntried ? declineText(t, declined) : error && refusalText(t, error);
   function pay() {
-    const { total } = checkout.totals;
-    if (entry) readForm.run(entry, { onSuccess: (id) => onPay({ method: id, total }) });
-    else onPay({ method: isFree ? noPayment : method, total });
+    const shown = { total: checkout.totals.total, address: checkout.address };
+    if (entry) readForm.run(entry, { onSuccess: (id) => onPay({ method: id, ...shown }) });
+    else onPay({ method: isFree ? noPayment : method, ...shown });
   }
   return (
     <>
