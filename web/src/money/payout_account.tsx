@@ -114,7 +114,9 @@ function EarlierDetails() {
             key={step}
             kind="secondary"
             isPending={decide.isPending && decide.input === step}
-            onPress={() => decide.run(step)}
+            onPress={() => {
+              if (step === 'confirm' || confirm(t.discardQuestion)) decide.run(step);
+            }}
           >
             {t.earlierDetails[step]}
           </Button>
