@@ -119,6 +119,7 @@ export function BidDialog(props: DialogProps) {
   const [listing_version] = useState(listing.version);
   const [typed, setTyped] = useState('');
   const [setback, setSetback] = useState<string>();
+  const [unserved, setUnserved] = useState<{ country?: string }>();
   const [doubted, setDoubted] = useState<Money>();
   const country = useCountry(listing);
   const { currency } = auction.price;
@@ -143,7 +144,7 @@ export function BidDialog(props: DialogProps) {
     } catch (error) {
       if (!(error instanceof Problem)) throw error;
       if (error.code === 'price_changed') return setSetback(t.tooLow);
-      if (error.code === 'delivery_unavailable') return setSetback(t.notDelivered);
+      if (error.code === 'delivery_unavailable') return setUnserved({ country });
       if (error.meta.reason === 'unpaid_win') return setSetback(t.unpaidWin);
       if (error.meta.reason === 'edit_in_review') throw error;
       if (error.status !== 412 && error.code !== 'invalid_transition') throw error;
@@ -176,7 +177,7 @@ export function BidDialog(props: DialogProps) {
             autoFocus={!!typed}
             isRequired
           />
-          <ProblemNote>{setback}</ProblemNote>
+          <ProblemNote>{unserved && unserved.country === country ? t.notDelivered : setback}</ProblemNote>
           <Costs
             listing={listing}
             auction={auction}
