@@ -22,6 +22,8 @@ RESALEHUB_BUG(checksums_ignored, "a replica stays although a majority has other 
 RESALEHUB_BUG(hanging_disk_ignored, "a node whose disk hangs keeps its leaderships")
 RESALEHUB_BUG(slow_disk_ignored, "a node whose syncs are much slower than its peers' keeps its leaderships")
 RESALEHUB_BUG(cut_link_ignored, "two nodes that cannot reach each other keep their leaderships")
+RESALEHUB_BUG(absent_nodes_counted, "nodes without replicas count for a majority")
+RESALEHUB_BUG(full_disk_kept, "a node with a full disk keeps its replicas")
 
 // -- snapshots ------------------------------------------------------------------------------------
 RESALEHUB_BUG(snapshot_over_newer, "a snapshot overwrites a newer state")

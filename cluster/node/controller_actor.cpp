@@ -6,6 +6,7 @@
 #include <functional>
 #include <utility>
 
+#include "base/bug.hpp"
 #include "base/encoding/message_pack.hpp"
 #include "base/log.hpp"
 #include "cluster/node/format_gate.hpp"
@@ -80,7 +81,9 @@ bool is_data_node(const controller::node_summary& node) {
 /// members are recorded yet.
 std::vector<node_number> find_nodes_without_replicas(const controller::view& record) {
   std::vector<node_number> found;
-  if (!has_format<10>(record.format) || record.partitions.empty()) return found;
+  if (!has_format<10>(record.format) || record.partitions.empty() ||
+      has_bug(bug::absent_nodes_counted))
+    return found;
   for (const auto& node : record.nodes)
     if (node.standing != node_standing::removed &&
         !controller::has_replica_on(record.partitions, node.number))
@@ -439,8 +442,8 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
          .labels = node.profile.labels});
     if (!reported) continue;
     const auto full_ms = (now_us() - found->second.had_space_at_us) / 1000;
-    view.nodes.back().stays_full =
-        full_ms > node_.options.replace_after.count() && !is_in_maintenance;
+    view.nodes.back().stays_full = full_ms > node_.options.replace_after.count() &&
+                                   !is_in_maintenance && !has_bug(bug::full_disk_kept);
     if (const auto& disk = found->second.report.disk)
       view.nodes.back().room_bytes = disk->room_bytes;
   }

@@ -58,7 +58,8 @@ bool needs_splits(bug which) {
 
 bool needs_lasting_faults(bug which) {
   return which == bug::hanging_disk_ignored || which == bug::slow_disk_ignored ||
-         which == bug::cut_link_ignored;
+         which == bug::cut_link_ignored || which == bug::absent_nodes_counted ||
+         which == bug::full_disk_kept;
 }
 
 /// Returns the workloads that expose a variant, or none if those of the seeds do so soon enough.
