@@ -31,4 +31,11 @@ fi
 install_missing libpq-dev
 set_up $folder benchmarks
 ulimit -n "$(ulimit -Hn)"  # a benchmark opens thousands of connections
-exec $folder/bench/resalehub_bench --programs $folder --directory build/bench/data "$@"
+status=0
+$folder/bench/resalehub_bench --programs $folder --directory build/bench/data "$@" || status=$?
+if [[ " $* " =~ \ overload(\.causes)?\  ]]; then
+  install_test_packages
+  install_stopped caddy
+  build/python/bin/python bench/greedy_clients.py $folder/resalehub || status=$?
+fi
+exit $status

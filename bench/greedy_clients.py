@@ -2,13 +2,16 @@
 
     build/python/bin/python bench/greedy_clients.py build/resalehub [--only WORD]
 
-The node and its Caddy run with the files of `resalehub setup`. Each row starts one kind of greedy
-client, and the last row all of them. Meanwhile another address opens the front page, searches and
-buys, and repeats no request. The exit status is 1 if one of these requests fails.
+`./bench.sh overload.causes` runs this, too. The node and its Caddy run with the files of `resalehub
+setup`, in a control group with the memory of the small server; that needs root. Each row starts one
+kind of greedy client, or all of them. Meanwhile another address opens the front page, searches and
+buys. Beside all of them, it also sends a crowd of buyers and a slow phone. No request is repeated,
+and the exit status is 1 if one fails.
 """
 
 import argparse
 import asyncio
+import concurrent.futures
 import contextlib
 import dataclasses
 import http.client
@@ -17,6 +20,7 @@ import multiprocessing
 import os
 import pathlib
 import random
+import re
 import resource
 import socket
 import ssl
@@ -37,6 +41,9 @@ from harness.story import CARD, Market, Person  # noqa: E402
 NAME = "market.localhost"
 GREEDY_ADDRESS, HONEST_ADDRESS = "127.0.0.66", "127.0.0.77"
 MIB = 1 << 20
+SERVER_BYTES = 4 * 10**9
+CROWD = 500
+PHONE_BYTES_PER_S = 25_000
 WORDS = [f"{start}{end}" for start in ("lamp", "bike", "coat", "desk") for end in "abcdefghij"]
 TLS = ssl.create_default_context()
 TLS.check_hostname, TLS.verify_mode = False, ssl.CERT_NONE  # Caddy has signed its own certificate
@@ -117,14 +124,21 @@ def greedy_clients(port: int, greeds: list[Greed]) -> Iterator[None]:
         process.join()
 
 
+def connect(port: int) -> contextlib.closing[http.client.HTTPConnection]:
+    connection = http.client.HTTPConnection(NAME)
+    plain = socket.create_connection(("127.0.0.1", port), 30, (HONEST_ADDRESS, 0))
+    plain.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    connection.sock = TLS.wrap_socket(plain, server_hostname=NAME)
+    return contextlib.closing(connection)
+
+
 class Customer:
     def __init__(self, port: int, buyer: Person, listing: dict) -> None:
         self.port, self.buyer, self.listing = port, buyer, listing
-        self.total = buyer.check_out(listing)["totals"]["total"]
 
     def visit(self) -> bool:
         """Returns true if the front page, a search and a purchase succeed on a new connection."""
-        complete = {"payment_method": CARD, "expected_total": self.total}
+        complete = {"payment_method": CARD, "expected_total": self.listing["buyer_price"]}
         purchase = {"listing_id": self.listing["id"], "quantity": 1, "complete": complete}
         fields = {
             "Authorization": f"Bearer {self.buyer.api.token}",
@@ -137,18 +151,62 @@ class Customer:
             ("POST", "/v1/checkouts", json.dumps(purchase), fields),
         ]
         try:
-            with contextlib.closing(http.client.HTTPConnection(NAME)) as connection:
-                plain = socket.create_connection(("127.0.0.1", self.port), 15, (HONEST_ADDRESS, 0))
-                plain.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-                connection.sock = TLS.wrap_socket(plain, server_hostname=NAME)
+            with connect(self.port) as connection:
                 for step in steps:
                     connection.request(*step)
                     response = connection.getresponse()
-                    if not response.read() or response.status >= 300:
+                    text = response.read()
+                    if response.status >= 300:
+                        print(*step[:2], response.status, text[:300], file=sys.stderr)
                         return False
-        except (OSError, http.client.HTTPException):
+        except (OSError, http.client.HTTPException) as error:
+            print(repr(error), file=sys.stderr)
             return False
         return True
+
+    def upload_slowly(self) -> bool:
+        file = pictures.encode(pictures.photograph(size=(1600, 1200), grain=4))
+        started = pictures.start_upload(self.buyer, file)
+
+        def parts() -> Iterator[bytes]:
+            for first in range(0, len(file), PHONE_BYTES_PER_S):
+                yield file[first : first + PHONE_BYTES_PER_S]
+                time.sleep(1)
+
+        with connect(self.port) as connection:
+            fields = started["headers"] | {"Content-Length": str(len(file))}
+            connection.request("PUT", started["url"], parts(), fields)
+            status = connection.getresponse().status
+        print(f"A photo of {len(file) // 1000} kB at 200 kbit/s gets {status}.")
+        return status == 200
+
+
+def serve_crowd(crowd: list[Customer]) -> int:
+    """Lets all visit at once, beside a slow phone. Returns the number of failures."""
+    with concurrent.futures.ThreadPoolExecutor(len(crowd) + 1) as threads:
+        upload = threads.submit(crowd[0].upload_slowly)
+        served = sum(threads.map(Customer.visit, crowd))
+        print(f"{served} of {len(crowd)} buyers behind one address are served.")
+        return len(crowd) - served + (not upload.result())
+
+
+@contextlib.contextmanager
+def memory_group(cleanup: contextlib.ExitStack) -> Iterator[None]:
+    """The processes that start within this context stay in the group. `cleanup` removes it."""
+    root, own = pathlib.Path("/sys/fs/cgroup"), pathlib.Path("/proc/self/cgroup").read_text()
+    if version_1 := re.search(r":memory:/(.*)", own):
+        home = parent = root / "memory" / version_1[1]
+    else:  # in version 2, only the root may have both processes and limited groups
+        home, parent = root / own.strip().removeprefix("0::/"), root
+    group = parent / f"resalehub-bench-{os.getpid()}"
+    group.mkdir()
+    cleanup.callback(group.rmdir)
+    (group / ("memory.limit_in_bytes" if version_1 else "memory.max")).write_text(str(SERVER_BYTES))
+    (group / "cgroup.procs").write_text(str(os.getpid()))
+    try:
+        yield
+    finally:
+        (home / "cgroup.procs").write_text(str(os.getpid()))
 
 
 def resident_mib(node: Machine) -> int:
@@ -201,22 +259,26 @@ def main() -> int:
     resource.setrlimit(resource.RLIMIT_NOFILE, (files, files))
     port = free_port()
     # A tenth of the connections, so that one machine can open them all.
-    with Machine(options={"limits.connections": 2000, "auth.access_ms": 3_600_000}) as node:
-        node.set_up(NAME)
-        with node.caddy(port):
+    node = Machine(options={"limits.connections": 2000, "auth.access_ms": 3_600_000})
+    with contextlib.ExitStack() as cleanup:
+        with memory_group(cleanup):
+            cleanup.enter_context(node).set_up(NAME)
+            cleanup.enter_context(node.caddy(port))
             market = Market(node.start().http)
-            greeds = make_greeds(market, fill_market(node, market, given.listings))
-            customer = Customer(port, market.person(), market.seller().sell(quantity=10_000))
-            rows = {"none": [], **{name: [one] for name, one in greeds.items()}}
-            rows |= {"all of them": list(greeds.values()), "none, afterwards": []}
-            print("| Greedy client | Failed visits | Median visit, ms | Node's peak, MiB | Short |")
-            failed = 0
-            for name, chosen in rows.items():
-                if given.only in name or not chosen:
-                    seconds = given.seconds * (2 if len(chosen) > 1 else 1)
-                    with greedy_clients(port, chosen):
-                        failed += measure(name, node, customer, seconds)
-            return int(failed > 0)
+        greeds = make_greeds(market, fill_market(node, market, given.listings))
+        listing = market.seller().sell(quantity=10_000)
+        customer, *crowd = (Customer(port, market.person(), listing) for _ in range(CROWD + 1))
+        rows = {"none": [], **{name: [one] for name, one in greeds.items()}}
+        rows |= {"all of them": list(greeds.values()), "none, afterwards": []}
+        print("| Greedy client | Failed visits | Median visit, ms | Node's peak, MiB | Short |")
+        failed = 0
+        for name, chosen in rows.items():
+            if given.only in name or not chosen:
+                is_all = len(chosen) > 1
+                with greedy_clients(port, chosen):
+                    failed += measure(name, node, customer, given.seconds * (2 if is_all else 1))
+                    failed += serve_crowd(crowd) if is_all else 0
+        return int(failed > 0)
 
 
 if __name__ == "__main__":
