@@ -196,6 +196,11 @@ function AddressChoice({ checkout, refusedField, update, onEdit }: AddressChoice
                   ))}
                 </RadioGroup>
               )}
+              {address && !chosen && (
+                <p>
+                  <strong>{address.name}</strong> <span className="quiet">{addressInOneLine(address)}</span>
+                </p>
+              )}
               {address && lacksHouseNumber(address) && !refusedField && <p>{t.parcelCheck.numberHint}</p>}
               <div className="buttons">
                 {address && <Button onPress={() => setForm('edit')}>{t.parcelCheck.edit}</Button>}
