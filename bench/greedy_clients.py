@@ -100,14 +100,16 @@ async def be_greedy(port: int, request: bytes, repeats: bool) -> None:
 
 
 def run_greeds(port: int, greeds: list[Greed]) -> None:
-    async def run_all() -> None:
+    async def run_one(greed: Greed) -> None:
         tasks = []
-        for greed in greeds:
-            for number in range(greed.count):
-                request = greed.requests[number % len(greed.requests)]
-                tasks.append(asyncio.create_task(be_greedy(port, request, greed.repeats)))
-                await asyncio.sleep(0.002)
+        for number in range(greed.count):
+            request = greed.requests[number % len(greed.requests)]
+            tasks.append(asyncio.create_task(be_greedy(port, request, greed.repeats)))
+            await asyncio.sleep(0.001)
         await asyncio.gather(*tasks, return_exceptions=True)
+
+    async def run_all() -> None:
+        await asyncio.gather(*map(run_one, greeds))
 
     os.nice(19)  # a real client would have a machine of its own
     asyncio.run(run_all())
