@@ -11,7 +11,11 @@ loop_group::loop_group(std::size_t count) {
   }
 }
 
-loop_group::~loop_group() { stop(); }
+loop_group::~loop_group() {
+  stop();
+  // The first loop goes last, because the others pass it the work that a node does only once.
+  while (!loops_.empty()) loops_.pop_back();
+}
 
 void loop_group::start() {
   for (auto& loop : loops_)
