@@ -25,21 +25,22 @@ def clock():
 
 
 class TwoPartitions:
-    """Partition 0 is on the node `staying`, and partition 1 on `leaving`. A gateway node keeps up
-    the majority that agrees on the time."""
+    """Partition 0 is on the node `staying`, and partition 1 on `leaving`. A third partition on a
+    third node keeps up the majority that agrees on the time."""
 
     def __init__(self, start_node, clock):
-        options = OPTIONS | {"cluster.replication": 1, "clock.jump_hold_ms": 0}
+        options = OPTIONS | {"cluster.replication": 1, "cluster.partitions": 3,
+                             "clock.jump_hold_ms": 0}
         first = start_node(member_options(1) | options, clock=clock)
-        nodes = {"n1": first, "n2": start_node(member_options(2, first) | options, clock=clock)}
-        start_node(member_options(3, first) | options | {"node.role": "gateway"}, clock=clock)
+        nodes = {"n1": first} | {f"n{n}": start_node(member_options(n, first) | options, clock=clock)
+                                 for n in (2, 3)}
         operator = RetryingMarket(first.http, first.admin).operator()
 
         def replicas():
             return [one["replicas"] for one in operator.get("/admin/partitions").expect(200)]
 
-        wait_for(lambda: sorted(replicas()), [["n1"], ["n2"]], seconds=60)
-        self.staying, self.leaving = (nodes[name] for [name] in replicas())
+        wait_for(lambda: sorted(replicas()), [["n1"], ["n2"], ["n3"]], seconds=60)
+        self.staying, self.leaving, _ = (nodes[name] for [name] in replicas())
         self.market = RetryingMarket(self.staying.http, self.staying.admin)
         self.operator = self.market.operator()
 
