@@ -105,7 +105,8 @@ RESALEHUB_DESCRIBE(sign_in_settings_view, phone, has_password, has_two_steps, ha
 constexpr milliseconds login_refusal_time_min{500};
 
 handler_result login(request_context& context, const login_body& body) {
-  const auto started = std::chrono::steady_clock::now();
+  const auto& clock = context.services().ports.clock;
+  const auto started = clock.steady_now();
   auto& passwords = *context.services().passwords;
   const auto email = email_claim::normalize_email(body.email.value);
   result<user::credentials> account = user::credentials{};
@@ -122,8 +123,8 @@ handler_result login(request_context& context, const login_body& body) {
   }
   CO_TRY(matches, co_await passwords.matches(body.password.value, account->password_hash));
   if (!matches) {
-    boost::asio::steady_timer earliest_response{context.loop.executor};
-    earliest_response.expires_at(started + login_refusal_time_min);
+    boost::asio::steady_timer earliest_response{
+        context.loop.executor, login_refusal_time_min - (clock.steady_now() - started)};
     co_await earliest_response.async_wait(boost::asio::use_awaitable_t<loop_executor>{});
     co_return problem{code::unauthenticated, "The e-mail address or the password is wrong."};
   }
