@@ -266,7 +266,8 @@ def test_an_address_that_another_tab_has_changed_is_shown_before_the_payment(bro
     sam, ada = market.seller(), market.person()
     options = [{"method": "standard", "price": euros(490)}]
     checkout = ada.check_out(sam.sell(shipping_options=options))
-    path, shipments = f"/v1/checkouts/{checkout['id']}", [{"seller_id": sam.id, "method": "standard"}]
+    path = f"/v1/checkouts/{checkout['id']}"
+    shipments = [{"seller_id": sam.id, "method": "standard"}]
     ada.api.patch(path, {"address": RECIPIENT, "shipments": shipments}).expect(200)
     page = browse(ada)
     page.goto(f"/checkouts/{checkout['id']}")

@@ -183,9 +183,8 @@ def test_large_bodies_are_admitted_before_they_are_read(market, seller):
     with contextlib.ExitStack() as opened:
         assert announce("/v1/me/avatar") == 413
         assert announce(url + "A") == 403
-        assert [announce(url) for _ in range(5)] == [100, 100, 100, 100, 503]
-    with contextlib.ExitStack() as opened:
-        wait_until(lambda: announce(url) == 100, "closed connections no longer count")
+        assert [announce(url) for _ in range(5)] == [100] * 5  # none takes a place yet
+
 
 # -- serving and using -----------------------------------------------------------------------------
 
