@@ -57,7 +57,7 @@ SLOW_HEADERS = r"spdlog/|nlohmann/|rocksdb/|caf/all|toml\+\+/|CLI/|boost/beast\.
 MAY_LOCK = (r"base/log\.|config/|storage/|cluster/network/|gateway/providers/|app/"
             # These files hold state that several workers, loops or search threads use.
             r"|actors/runtime/actor_scheduler\.|gateway/auth/rate_limiter\."
-            r"|cluster/node/copies/row_follower\."
+            r"|cluster/node/copies/row_follower\.|gateway/server/caller_accounts\."
             r"|search/(dictionary|hit_cache|index_service|term_table)\.")
 COLUMNS_MAX = 100
 
