@@ -14,6 +14,7 @@
 
 #include "cluster/network/as_error.hpp"
 #include "gateway/server/client_address.hpp"
+#include "gateway/server/connection_pace.hpp"
 #include "gateway/server/http_session.hpp"
 
 namespace resalehub {
@@ -75,11 +76,6 @@ class connection_acceptor : public std::enable_shared_from_this<connection_accep
   /// Accepts connections until close() is called. The parameter keeps this object alive.
   task<void> accept_connections(std::shared_ptr<connection_acceptor>) {
     for (std::size_t turn = 0; socket_.is_open(); ++turn) {
-      if (auto wait = take_accept_permit(); wait.count() > 0) {
-        pause_.expires_after(wait);
-        co_await pause_.async_wait(as_error);
-        continue;
-      }
       auto& loop = session_loops_[turn % session_loops_.size()];
       // A round of a busy loop takes long, so one connection in each would be too few.
       error_code error = asio::error::would_block;
@@ -112,19 +108,6 @@ class connection_acceptor : public std::enable_shared_from_this<connection_accep
   }
 
  private:
-  /// Returns zero if a connection may be accepted now, else how long to wait. The limit per second
-  /// keeps processor time free for open connections during a flood of new ones.
-  std::chrono::microseconds take_accept_permit() {
-    auto now = session_loops_.front()->now_us();
-    if (now >= second_ends_us_) {
-      second_ends_us_ = now + 1'000'000;
-      accepted_in_second_ = 0;
-    }
-    bool full = accepted_in_second_ >= session_loops_.front()->limits().connections_per_second;
-    if (!full) ++accepted_in_second_;
-    return std::chrono::microseconds{full ? second_ends_us_ - now : 0};
-  }
-
   void handle_connection(tcp_socket socket, const std::shared_ptr<session_loop>& loop) {
     error_code error;
     auto peer = socket.remote_endpoint(error);
@@ -144,6 +127,9 @@ class connection_acceptor : public std::enable_shared_from_this<connection_accep
       place->release();
       if (!place->hold(held_resource::refusals, unnamed_client, 1)) return;
     }
+    const auto wait = allowed && caller != unnamed_client
+                          ? pace_.take_turn(caller, {loop->now_us() / 1000})
+                          : milliseconds{};
     std::unique_ptr<tls_channel> channel;
     if (has_tls_)
       channel = std::make_unique<tls_channel>(tls_context_.get(), socket.native_handle());
@@ -151,7 +137,8 @@ class connection_acceptor : public std::enable_shared_from_this<connection_accep
     accepted_connection connection{.socket = std::move(transport),
                                    .remote_address = display_address(peer.address()),
                                    .caller = std::move(caller),
-                                   .place = std::move(place)};
+                                   .place = std::move(place),
+                                   .wait = wait};
     asio::post(loop->executor(), [allowed, loop, connection = std::move(connection)]() mutable {
       allowed ? http_session::start(loop, std::move(connection))
               : http_session::reject_as_overloaded(loop, std::move(connection));
@@ -164,8 +151,7 @@ class connection_acceptor : public std::enable_shared_from_this<connection_accep
   const bool has_tls_;
   reloadable_tls_context tls_context_;
   std::vector<std::shared_ptr<session_loop>> session_loops_;
-  std::int64_t second_ends_us_ = 0;
-  std::size_t accepted_in_second_ = 0;
+  connection_pace pace_{session_loops_.front()->limits().connections_per_second};
 };
 
 http_server::http_server(http_server_parts parts)

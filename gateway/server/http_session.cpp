@@ -57,8 +57,9 @@ http_session::http_session(std::shared_ptr<session_loop> loop, accepted_connecti
 
 void http_session::start(std::shared_ptr<session_loop> loop, accepted_connection connection) {
   auto executor = loop->executor();
+  const auto wait = connection.wait;
   auto self = std::make_shared<http_session>(std::move(loop), std::move(connection));
-  asio::co_spawn(executor, self->run(self), asio::detached);
+  asio::co_spawn(executor, self->run(self, wait), asio::detached);
 }
 
 void http_session::reject_as_overloaded(std::shared_ptr<session_loop> loop,
@@ -68,11 +69,16 @@ void http_session::reject_as_overloaded(std::shared_ptr<session_loop> loop,
   asio::co_spawn(executor, self->send_overloaded(self), asio::detached);
 }
 
-task<void> http_session::run(std::shared_ptr<http_session>) {
+task<void> http_session::run(std::shared_ptr<http_session>, milliseconds wait) {
   loop_->add_session(*this);
   loop_->wake_on_revocation(*place_, weak_from_this());
   loop_->wake_on_revocation(buffers_, weak_from_this());
   if (loop_->stopping() || place_->is_revoked()) open_ = false;
+  if (open_ && wait.count() > 0) {
+    enter_phase(phase::idle, wait.count());  // its timeout ends the wait
+    co_await socket_.async_wait(tcp_socket::wait_error, as_error);
+    open_ = open_ && expired_;
+  }
   if (open_ && socket_.is_tls()) co_await perform_tls_handshake();
   for (auto served = requests_; open_;) {
     enter_phase(phase::idle, loop_->limits().idle_ms);

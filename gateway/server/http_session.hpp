@@ -24,6 +24,7 @@ struct accepted_connection {
   std::string remote_address;
   std::string caller;  ///< for whom `place` counts
   std::unique_ptr<holding> place;
+  milliseconds wait = {};  ///< until its turn (connection_pace.hpp)
 };
 
 class http_session final : public server_session,
@@ -56,7 +57,7 @@ class http_session final : public server_session,
   enum class parse_step : std::uint8_t { need_more, request, handshake, refused };
 
   // `self` keeps the session alive while run() or send_overloaded() runs.
-  task<void> run(std::shared_ptr<http_session> self);
+  task<void> run(std::shared_ptr<http_session> self, milliseconds wait);
   task<void> send_overloaded(std::shared_ptr<http_session> self);
   task<void> perform_tls_handshake();
   task<void> serve_requests();

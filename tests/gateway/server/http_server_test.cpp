@@ -1,5 +1,6 @@
 #include <catch2/catch.hpp>
 
+#include "gateway/server/connection_pace.hpp"
 #include "tests/gateway/server/http_server_fixture.hpp"
 
 namespace resalehub {
@@ -209,8 +210,19 @@ TEST_CASE("connections above the rate limit wait; open ones are not affected") {
   third.send(get_request("/now"));
   first.send(get_request("/now"));
   first.read_response();
-  CHECK(world.server.metrics().accepted == 2);
+  CHECK(world.application.handled == 3);
   CHECK(status_of(third.read_response()) == 200);
+}
+
+TEST_CASE("a flood of connections from one address delays no other address") {
+  connection_pace pace{50};
+  for (steady_instant now{5000}; now < steady_instant{25'000}; now = now + milliseconds{100}) {
+    milliseconds flood_waits{};
+    for (int i = 0; i < 400; ++i) flood_waits = pace.take_turn("flood", now);
+    CHECK((flood_waits > seconds(1) && flood_waits <= seconds(10)));
+    CHECK(pace.take_turn("visitor", now) == milliseconds{});
+  }
+  for (int i = 0; i < 50; ++i) CHECK(pace.take_turn("flood", {60'000}) == milliseconds{});
 }
 
 // -- responses ---

@@ -113,6 +113,16 @@ def test_many_people_behind_one_address_are_not_held_back(start_node):
         assert {one.send(request).read_response().status for one in crowd} == {200}
 
 
+def test_a_flood_of_new_connections_delays_no_other_address(start_node):
+    node = start_node({"cluster.partitions": 1, "limits.connections_per_s": 5})
+    host, port = node.http.split(":")
+    for _ in range(400):  # in the order of their arrival, these would take over a minute
+        socket.create_connection((host, int(port)), 5, ("127.0.0.66", 0)).close()
+    with RawConnection(node.http) as honest:
+        request = b"GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n"
+        assert honest.send(request).read_response().status == 200
+
+
 def test_stalled_uploads_keep_no_picture_out(start_node, send):
     node = start_node(PROXIED)
     market = Market(node.http)
