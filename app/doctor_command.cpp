@@ -97,7 +97,9 @@ void diagnose_disk(const options& set, clock_port& clock, diagnosis& out) {
   if (!is_writable) return;
   const auto free_bytes = static_cast<std::int64_t>(disk.f_bavail) * disk.f_bsize;
   out.require(free_bytes > *set.storage_free_min_bytes, "free space: " + as_mebibytes(free_bytes),
-              "Free some space: below storage.free_min_bytes the node gives up its partitions.");
+              "Free some space: below storage.free_min_bytes, which is " +
+                  as_mebibytes(*set.storage_free_min_bytes) +
+                  ", the node gives up its partitions.");
   out.recommend(disk.f_type != TMPFS_MAGIC && disk.f_type != OVERLAYFS_SUPER_MAGIC &&
                     disk.f_type != NFS_SUPER_MAGIC,
                 "type of the file system",
