@@ -32,8 +32,9 @@ class TwoPartitions:
         options = OPTIONS | {"cluster.replication": 1, "cluster.partitions": 3,
                              "clock.jump_hold_ms": 0}
         first = start_node(member_options(1) | options, clock=clock)
-        nodes = {"n1": first} | {f"n{n}": start_node(member_options(n, first) | options, clock=clock)
-                                 for n in (2, 3)}
+        nodes = {"n1": first}
+        for n in 2, 3:
+            nodes[f"n{n}"] = start_node(member_options(n, first) | options, clock=clock)
         operator = RetryingMarket(first.http, first.admin).operator()
 
         def replicas():
