@@ -318,10 +318,11 @@ void scan_parcel(small_shop& s, const std::string& order, const char* kind) {
 void failed_delivery(small_shop& s) {
   const auto order = buy_with_label(s, s.sell({{"delivery", {{"size", "small"}, {"from", "DE"}}}}));
   scan_parcel(s, order, "accepted");
-  for (int week = 0; week < 5; ++week) {  // without scans, the parcel would count as lost
-    scan_parcel(s, order, "delivery_failed");
-    s.market.skip(days{7});
+  for (const auto* kind : {"in_transit", "delivery_failed"}) {
+    s.market.skip(days{12});  // after 14 days without a scan, the parcel would count as lost
+    scan_parcel(s, order, kind);
   }
+  s.market.skip(days{6});
   expect_status(s.buyer, order, "shipped");
   scan_parcel(s, order, "returned_to_sender");
   expect_status(s.buyer, order, "cancelled");
