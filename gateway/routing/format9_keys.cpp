@@ -43,6 +43,7 @@ constexpr std::pair<std::string_view, std::string_view> omitted_fields[] = {
     {"/v1/refunds", "shipping"},
     {"/v1/checkouts", "pickup_point"},
     {"/v1/checkouts", "seller_kind"},
+    {"/v1/checkouts", "check_parcels"},
     {"/v1/checkouts", "other_offer_ids"},
     {"", "post_number"},
     {"/v1/listings", "product_safety"},

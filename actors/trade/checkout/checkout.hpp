@@ -42,6 +42,8 @@ struct completion_body {
   //! The total that the buyer has seen, with fees, discounts and shipping. Required with
   //! `payment_method`. Another total is refused with `price_changed`.
   std::optional<price> expected_total = {};
+  //! Has no effect: parcels are always checked. During an upgrade, the previous shop sends it.
+  std::optional<bool> check_parcels = {};
 };
 //! Starts a checkout from exactly one of `cart_id`, `listing_id` and `offer_id`.
 struct start_body {
@@ -85,7 +87,7 @@ struct complete_body {
   since_format<10, price> expected_total = {};
 };
 RESALEHUB_DESCRIBE(shipping_choice, seller_id, method, pickup_point)
-RESALEHUB_DESCRIBE(completion_body, payment_method, expected_total)
+RESALEHUB_DESCRIBE(completion_body, payment_method, expected_total, check_parcels)
 RESALEHUB_DESCRIBE(start_body, cart_id, listing_id, quantity, offer_id, coupon_codes, buyer_price,
                    address, shipments, complete, seller_kind, other_offer_ids)
 RESALEHUB_DESCRIBE(update_body, address, shipments)

@@ -299,7 +299,7 @@ api_resource checkout_routes() {
         "display_name": "Mara",
         "is_payment_clearing": false, "decline_code": null, "dropped_payment_id": null,
         "order_ids": [], "coupons": [], "requirements": [], "bundle_discounts": [],
-        "seller_terms": [], "seller_kind": null, "other_offer_ids": null,
+        "seller_terms": [], "seller_kind": null, "check_parcels": null, "other_offer_ids": null,
         "allowed_actions": ["reserve", "complete", "cancel", "update"],
         "cart_id": "crt_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
         "payment_method": "pm_card_visa"

@@ -117,10 +117,17 @@ function Steps({ checkout }: { checkout: Checkout }) {
       return;
     }
     const { method: payment_method, total: expected_total } = consent;
-    const body = payment_method === noPayment ? { expected_total } : { payment_method, expected_total };
+    const method = payment_method === noPayment ? {} : { payment_method };
+    const complete = (body: typeof method & { expected_total?: Money }) =>
+      bodyOf(api.POST('/v1/checkouts/{id}/complete', { params, body }));
+    // During an upgrade, a node of the previous version refuses the total.
+    const completeWithoutTotal = (error: unknown) => {
+      if (error instanceof Problem && error.code === 'unknown_field') return complete(method);
+      throw error;
+    };
     setTimeout(reload, 1000); // shows that the payment has begun
     try {
-      show(await bodyOf(api.POST('/v1/checkouts/{id}/complete', { params, body })));
+      show(await complete({ ...method, expected_total }).catch(completeWithoutTotal));
       if (me) keepMethod(me.id, payment_method);
       void client.invalidateQueries({ queryKey: ['cart'] });
       void client.invalidateQueries({ queryKey: ['orders'] });
