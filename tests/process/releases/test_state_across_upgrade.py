@@ -38,6 +38,10 @@ def test_a_device_gets_no_push_until_it_is_added_again(previous, start_node):  #
         listing, buyer = seller.sell(), seller_of(node, "inbox")
         sign_out(seller, session, on_phone)
         open_gate(upgrade(node))
+        wait_until(
+            lambda: seller.api.post("/v1/me/seller/payout-account/confirm").status != 409,
+            "the node itself has learnt of the open gate",
+        )
         add_device(seller.api, laptop).expect(200)
         buyer.buy(listing)
         wait_until(lambda: laptop.received, "the device that was added again gets the push")
