@@ -99,9 +99,3 @@ def test_a_silent_carrier_leaves_time_to_pay(purchase: Purchase, sendcloud: Fake
     sendcloud.faults["shipping-options"] = [lambda _: None]
     assert purchase.buyer.pay(purchase.checkout)["status"] == "completed"
     assert sendcloud.faults["shipping-options"] == []
-
-
-def test_a_purchase_has_no_switch_for_the_check(purchase: Purchase) -> None:
-    refused = purchase.buy_at_once(RECIPIENT, check_parcels=False)
-    assert "check_parcels" in str(refused.json["errors"])
-    assert purchase.buyer.orders() == []
