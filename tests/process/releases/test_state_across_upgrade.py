@@ -28,7 +28,12 @@ def test_an_exact_position_is_shown_and_searched_rounded(previous, start_node): 
     assert_shown_rounded(market, seller, listing)
 
 
-def test_a_device_gets_no_push_until_it_is_added_again(previous, start_node):  # noqa: F811
+def test_a_device_gets_no_push_until_it_is_added_again(
+    previous,  # noqa: F811
+    start_node,
+    monkeypatch,
+):
+    monkeypatch.setattr("harness.client.observers", [])  # the old document lacks the new route
     with Receiver() as phone, Receiver() as laptop:
         node = start_node(OPTIONS, program=previous)
         seller = seller_of(node, "push")
