@@ -229,7 +229,7 @@ void set_picture_hidden(const state& s, const message& of, const std::optional<p
     e.sender = of.sender_id;
     e.image = *image;
   }
-  d.events.emplace_back(std::move(e));
+  d.events.emplace_back(e);
   const auto& sender = reading_position_of(s, of.sender_id);
   const bool is_listed = sender.sent_pictures && sender.sent_pictures->contains(seq);
   const bool counted_before = before.has_value() || (is_listed && sender.is_hidden_for_fraud());

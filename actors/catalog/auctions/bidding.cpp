@@ -104,7 +104,7 @@ void change(state& a, const auction_started& e) {
        .terms_version = e.terms_version,
        .ends_at = e.ends_at,
        .outages_until = e.at,
-       .fees = e.fees ? std::optional{*e.fees} : std::nullopt,
+       .fees = static_cast<const std::optional<market::listing_fees>&>(e.fees),
        .price = e.starting_price.amount};
 }
 void change(state& a, const bid_placed& e) {
