@@ -7797,6 +7797,7 @@ export interface components {
         checkout_completion_body_request: {
             payment_method?: string | null;
             expected_total?: components["schemas"]["price"] | null;
+            check_parcels?: boolean | null;
         };
         checkout_shipping_choice_request: {
             seller_id: string;
