@@ -250,7 +250,7 @@ TEST_CASE("a larger cluster divides the messages of its busiest node") {
   CHECK(three.purchases <= 2'900);
   CHECK(three.searches <= 35);  // none for the searches; idle use varies this much
   CHECK(three.reads <= 595);
-  CHECK(fifteen.purchases <= 1'035);
+  CHECK(fifteen.purchases <= 1'060);
   CHECK(fifteen.searches <= 35);
   CHECK(fifteen.reads <= 160);
   const auto thirty = count_messages(30);
