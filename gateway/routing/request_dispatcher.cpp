@@ -158,6 +158,19 @@ bool is_from_foreign_page(const http_request& request) {
          request.field("origin") != "http://" + std::string{host};
 }
 
+/// A large file costs this node almost nothing, but a proxy must encrypt it, and buffers it for a
+/// client that does not read. The shop's compressed files are below this size.
+std::optional<problem> check_large_file_rate(gateway_services& shared, const http_request& request,
+                                             const http_response& response) {
+  constexpr std::size_t large_file_bytes = 256 * 1024;
+  constexpr rate_rule rule{.permits = 120, .window_s = 60};
+  if (response.static_body.size() <= large_file_bytes) return std::nullopt;
+  const auto limit = shared.limits.take_by_rule(rule, "file/" + client_limit_key(request),
+                                                shared.ports.clock.monotonic_us());
+  if (limit.allowed) return std::nullopt;
+  return rate_limited_problem(limit);
+}
+
 // -- headers of the response ----------------------------------------------------------------------
 
 const std::string* find_response_header(const http_response& response, std::string_view name) {
@@ -258,6 +271,8 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
   if (!matched && matched.problem().code == code::not_found) {
     auto page = co_await try_serve_web_page(request);
     if (page) response = *std::move(page);
+    if (const auto why = check_large_file_rate(shared_, request, response))
+      response = to_response(*why, request);
     if (find_response_header(response, "Cache-Control") == nullptr)
       response.fields.emplace_back("Cache-Control", "no-store");
     compress_response(request, response);
@@ -292,6 +307,7 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
     if (context.row.at.method == http_method::get &&
         shared_.ports.settings.doubt_count() != cleared_doubts)
       refusal = co_await check_market_gate(context, context.row.open_to);
+    if (outcome && !refusal) refusal = check_large_file_rate(shared_, request, *outcome);
     if (refusal) outcome = *std::move(refusal);
     response = outcome ? *std::move(outcome) : to_response(outcome.problem(), request);
   }

@@ -87,6 +87,18 @@ def test_responses_that_are_never_read_stay_within_the_budget(start_node, send):
     assert_others_are_served(node)
 
 
+def test_large_files_have_a_rate_for_each_address(start_node, send):
+    node = start_node(PROXIED)
+
+    def status(path, address=GREEDY):
+        with send(node, f"HEAD {path}", address=address) as connection:
+            return connection.read_response("HEAD").status
+
+    assert [status("/v1/openapi.json") for _ in range(120)] == [200] * 120
+    wait_until(lambda: status("/v1/openapi.json") == 429, "the address is refused")
+    assert (status("/"), status("/v1/openapi.json", "198.51.100.1")) == (200, 200)
+
+
 @pytest.mark.parametrize("kind", ["stream", "websocket"])
 def test_one_account_cannot_hold_every_connection(start_node, send, kind):
     node = start_node(PROXIED | {"limits.connections": 40})
