@@ -59,6 +59,8 @@ constexpr auto site_template = R"(<host> {
 		transport http {
 			# Below the node's limits.idle_ms.
 			keepalive 20s
+			# Otherwise Caddy asks for gzip itself, and unpacks it for a client that did not.
+			compression off
 		}
 	}
 }

@@ -178,6 +178,9 @@ def test_a_proxy_serves_the_whole_shop_over_https(start_https_proxy, start_node,
                 if name.lower() == "strict-transport-security"] == ["max-age=31536000"]
     logged = wait_until(lambda: re.search(r".*/v1/nothing.*", node.log_text()), "it is logged")
     assert VISITOR in logged[0] and "192.0.2.1" not in logged[0]
+    with RawConnection(market.http) as plain:  # a proxy that unpacks a response loses its length
+        plain.send(f"GET /v1/openapi.json HTTP/1.1\r\nHost: {market.http}\r\n\r\n".encode())
+        assert "content-length" in plain.read_head()[1]
 
     seller, buyer = market.seller(), market.person()
     with RawConnection(market.http) as stream:
