@@ -85,7 +85,7 @@ def make_greeds(market: Market, dealer: Person) -> dict[str, Greed]:
     }
 
 
-async def be_greedy(port: int, request: bytes, repeats: bool) -> None:
+async def send_greedily(port: int, request: bytes, repeats: bool) -> None:
     reader, writer = await asyncio.open_connection(
         "127.0.0.1", port, ssl=TLS, server_hostname=NAME, local_addr=(GREEDY_ADDRESS, 0)
     )
@@ -99,6 +99,12 @@ async def be_greedy(port: int, request: bytes, repeats: bool) -> None:
     await asyncio.Event().wait()
 
 
+async def be_greedy(port: int, request: bytes, repeats: bool) -> None:
+    """A client that should go on must not end unnoticed: its row would look harmless."""
+    with contextlib.suppress(*([] if repeats else [OSError])):
+        await send_greedily(port, request, repeats)
+
+
 def run_greeds(port: int, greeds: list[Greed]) -> None:
     async def run_one(greed: Greed) -> None:
         tasks = []
@@ -106,7 +112,7 @@ def run_greeds(port: int, greeds: list[Greed]) -> None:
             request = greed.requests[number % len(greed.requests)]
             tasks.append(asyncio.create_task(be_greedy(port, request, greed.repeats)))
             await asyncio.sleep(0.001)
-        await asyncio.gather(*tasks, return_exceptions=True)
+        await asyncio.gather(*tasks)
 
     async def run_all() -> None:
         await asyncio.gather(*map(run_one, greeds))
@@ -121,6 +127,7 @@ def greedy_clients(port: int, greeds: list[Greed]) -> Iterator[None]:
     process.start()
     try:
         yield
+        assert process.is_alive() or not greeds, "the greedy client has failed"
     finally:
         process.kill()
         process.join()
@@ -159,7 +166,7 @@ class Customer:
                     response = connection.getresponse()
                     text = response.read()
                     if response.status >= 300:
-                        print(*step[:2], response.status, text[:300], file=sys.stderr)
+                        print(f"{step[1]}: {response.status} {text[:80]!r}", file=sys.stderr)
                         return False
         except (OSError, http.client.HTTPException) as error:
             print(repr(error), file=sys.stderr)
