@@ -3,7 +3,8 @@
 namespace resalehub {
 namespace {
 
-/// A round trip that takes this much longer than twice the median counts as a break.
+/// A round trip that takes this much longer than twice a short recent one counts as a break. The
+/// median is no measure: frequent silences raise it.
 constexpr std::int64_t silence_us = 300'000;
 /// One silence delays several announcements, and may close the connection.
 constexpr std::int64_t break_length_us = 1'500'000;
@@ -38,7 +39,8 @@ std::optional<std::int64_t> link_meter::on_stamps(const trip_stamps& stamps,
   arrived_us_ = arrived_us;
   if (!stamps.echoed_us) return std::nullopt;
   const auto trip_us = std::max<std::int64_t>(arrived_us - *stamps.echoed_us - stamps.held_us, 1);
-  if (!trips_.empty() && trip_us > 2 * trips_.median() + silence_us) note_break(arrived_us);
+  if (!trips_.empty() && trip_us > 2 * trips_.second_shortest() + silence_us)
+    note_break(arrived_us);
   trips_.add(trip_us);
   usual_us_ = usual_us_ == 0 ? trip_us : std::min(usual_us_ + usual_growth_us, trip_us);
   return trip_us;

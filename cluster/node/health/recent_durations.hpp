@@ -20,11 +20,11 @@ class recent_durations {
   void clear() { values_.clear(); }
   bool empty() const { return values_.empty(); }
 
-  // These three return 0 without measurements.
-  std::int64_t median() const {
-    auto sorted = values_;
-    std::ranges::sort(sorted);
-    return empty() ? 0 : sorted[(sorted.size() - 1) / 2];
+  // These four return 0 without measurements.
+  std::int64_t median() const { return empty() ? 0 : nth_shortest((values_.size() - 1) / 2); }
+  /// Stays low even if most of the measurements were delayed.
+  std::int64_t second_shortest() const {
+    return empty() ? 0 : nth_shortest(values_.size() > 2 ? 1 : 0);
   }
   std::int64_t at_least() const {
     return values_.size() > kept / 2 ? std::min(median(), values_.back()) : 0;
@@ -32,6 +32,12 @@ class recent_durations {
   std::int64_t at_most() const { return empty() ? 0 : std::max(median(), values_.back()); }
 
  private:
+  std::int64_t nth_shortest(std::size_t index) const {
+    auto sorted = values_;
+    std::ranges::sort(sorted);
+    return sorted[index];
+  }
+
   std::vector<std::int64_t> values_;  ///< the oldest first
 };
 
