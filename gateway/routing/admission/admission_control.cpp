@@ -22,11 +22,22 @@ constexpr milliseconds needless_gate_time{2000};
 constexpr std::size_t node_limit_min = 64;
 constexpr std::size_t partition_limit_min = 16;
 constexpr std::size_t side_queue_limit_min = 4;
+/// The limit of a caller's own gate. A caller who exceeds it is paced.
+constexpr std::size_t own_limit = 4;
+
+/// While other people use the node, a paced caller's requests run for one part in so many of the
+/// time. Most other requests then meet none of them.
+constexpr std::int64_t paced_time_divisor = 6;
+constexpr milliseconds others_present_time{2000};
 
 problem busy_market_problem(milliseconds retry_after) {
   problem out{code::overloaded, "The market is busy. Try again when Retry-After has passed."};
   out.retry_after_ms = retry_after.count();
   return out;
+}
+
+bool is_scan(const http_request& request, urgency level) {
+  return level == urgency::background && request.method == http_method::get;
 }
 
 /// A resource, and its gate if it has one.
@@ -40,6 +51,7 @@ struct watched_resource {
 struct wanted_gate {
   std::shared_ptr<admission_gate> gate;
   shortage cause;
+  bool is_own = false;  ///< only the caller's requests pass it
 };
 
 }  // namespace
@@ -71,13 +83,15 @@ class admission_control::gates {
   /// Returns the gates in an order that is the same for all requests, so that none can wait for
   /// another in a circle. The node's gate is the last, because its places are the scarcest.
   boost::container::static_vector<wanted_gate, 4> gates_for(const request_traits& traits,
-                                                            side_queue queue) const {
+                                                            side_queue queue, bool is_scan) {
     boost::container::static_vector<wanted_gate, 4> out;
     const auto add = [&](const watched_resource& one) {
       if (one.gate) out.push_back({.gate = one.gate, .cause = one.cause});
     };
-    if (queue == side_queue::payment_provider) add(provider_);
-    if (queue == side_queue::search) add(search_);
+    if (auto own = gate_of_caller(traits.caller_hash, queue, is_scan))
+      out.push_back({.gate = std::move(own), .cause = shortage::processor, .is_own = true});
+    else if (queue == side_queue::payment_provider) add(provider_);
+    else if (queue == side_queue::search) add(search_);
     std::set<std::uint16_t> numbers;
     for (const auto& id : {traits.user, traits.subject})
       if (id) numbers.insert(loop.shared.ports.partitions.partition_of(id->slot));
@@ -108,6 +122,7 @@ class admission_control::gates {
   watched_resource node;
   bool has_other_gates = false;
   bool has_timer = false;
+  steady_instant others_seen_at = {};  ///< the last request that needed no gate of its own
   shortage_log log;
 
  private:
@@ -123,8 +138,30 @@ class admission_control::gates {
                                             std::min(patience_max, deadline / 2));
   }
 
+  /// A caller gets a gate with a scan, or by filling the search. Only scans and searches pass it.
+  std::shared_ptr<admission_gate> gate_of_caller(std::uint64_t caller, side_queue queue,
+                                                 bool is_scan) {
+    if (!is_scan && queue != side_queue::search) return nullptr;
+    if (const auto found = callers_.find(caller); found != callers_.end()) return found->second;
+    if (!is_scan && !(search_.gate && search_.gate->is_large_user(caller))) return nullptr;
+    return callers_[caller] = make_gate(own_limit);
+  }
+
+  void adjust_gates_of_callers() {
+    // While earlier searches wait, the time of a paced one is mostly theirs.
+    const bool is_rest_due = adjusted_at_ - others_seen_at < others_present_time &&
+                             !(search_.gate && search_.gate->waiting() > 0);
+    const auto loops = static_cast<std::int64_t>(loop.shared.loops.size());
+    std::erase_if(callers_, [](const auto& one) { return one.second->is_unused(); });
+    for (const auto& [caller, gate] : callers_) {
+      gate->set_rest_factor(is_rest_due ? paced_time_divisor * loops - 1 : 0);
+      gate->adjust(1);  // keeps its limit
+    }
+  }
+
   template <class Visit>
   void for_each_gate(Visit visit) {
+    for (const auto& [caller, gate] : callers_) visit(*gate);
     for (const auto* one : {&node, &provider_, &search_})
       if (one->gate) visit(*one->gate);
     for (const auto& [number, partition] : partitions_)
@@ -146,6 +183,7 @@ class admission_control::gates {
       partition.recent.add(pressure, passed);
       follow(partition, pressure, is_full(partition.recent, node.recent), partition_limit_min);
     }
+    adjust_gates_of_callers();
     publish_metrics();
   }
 
@@ -183,6 +221,7 @@ class admission_control::gates {
   watched_resource provider_;
   watched_resource search_;
   std::map<std::uint16_t, watched_resource> partitions_;
+  std::map<std::uint64_t, std::shared_ptr<admission_gate>> callers_;
   steady_instant adjusted_at_ = {};
   timer_type timer_{loop.executor};
   bool is_timer_armed_ = false;
@@ -202,9 +241,11 @@ task<std::optional<problem>> admission_control::admit(const http_request& reques
   if (level == urgency::exempt) co_return std::nullopt;
   gates_->adjust_if_due();
   // While the market is not busy, nobody needs to know the traits of a request.
-  if (!gates_->has_other_gates && gates_->node.gate->try_enter())
+  if (!gates_->has_other_gates && !is_scan(request, level) && gates_->node.gate->try_enter()) {
     permit.entered_.push_back(gates_->node.gate);
-  else if (auto refusal = co_await pass_gates(request, level, queue, permit)) co_return refusal;
+  } else if (auto refusal = co_await pass_gates(request, level, queue, permit)) {
+    co_return refusal;
+  }
   gates_->loop.shared.begun.add(request);
   co_return std::nullopt;
 }
@@ -214,18 +255,23 @@ task<std::optional<problem>> admission_control::pass_gates(const http_request& r
                                                            admission_permit& permit) {
   auto& shared = gates_->loop.shared;
   const auto traits = traits_of(gates_->loop, request);
+  const auto wanted = gates_->gates_for(traits, queue, is_scan(request, level));
   if (shared.begun.contains(request)) level = urgency::finishing;
   else if (is_from_crawler(request)) level = urgency::background;
   admission_claim claim{.urgency = level,
                         .caller = traits.caller_hash,
                         .subject = traits.subject_hash,
                         .arrived_at = gates_->clock().steady_now()};
-  const auto wanted = gates_->gates_for(traits, queue);
+  if (!wanted.front().is_own) gates_->others_seen_at = claim.arrived_at;
   for (const auto& one : wanted) {
     std::optional<milliseconds> retry_after;
     if (!one.gate->try_enter()) {
+      if (one.is_own) one.gate->start_pacing();
       retry_after = one.gate->judge(claim);
-      if (claim.urgency == urgency::excess && one.gate->is_large_user(claim.caller))
+      const bool gives_way =
+          one.is_own ? one.gate->limit() == 0 || retry_after
+                     : claim.urgency == urgency::excess && one.gate->is_large_user(claim.caller);
+      if (gives_way)
         gates_->log.write(traits.user ? to_text(*traits.user) : client_limit_key(request),
                           name_of(one.cause), claim.arrived_at,
                           *shared.options.set->log_personal_data);

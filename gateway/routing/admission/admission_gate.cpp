@@ -35,6 +35,19 @@ admission_gate::urgency_queue& admission_gate::queue_of(urgency which) {
   return queues_.at(static_cast<std::size_t>(which) - static_cast<std::size_t>(urgency::finishing));
 }
 
+std::size_t admission_gate::limit() const {
+  if (!is_paced()) return static_cast<std::size_t>(limit_);
+  return rest_factor_ > 0 && rested_at_us_ - clock_.monotonic_us() > owed_rest_us_max ? 0 : 1;
+}
+
+void admission_gate::start_pacing() {
+  if (!paced_from_) paced_from_ = clock_.steady_now();
+}
+
+bool admission_gate::is_unused() const {
+  return running_ == 0 && waiting_ == 0 && rested_at_us_ <= clock_.monotonic_us();
+}
+
 // -- one request ----------------------------------------------------------------------------------
 
 bool admission_gate::try_enter() {
@@ -79,6 +92,11 @@ void admission_gate::charge(std::uint64_t caller, std::int64_t began_us) {
   fade_usage();
   usage_us_[caller] += running_us;
   total_usage_us_ += running_us;
+  if (paced_from_ && running_us < quick_us) paced_from_ = clock_.steady_now() + quick_credit;
+  // Requests that began before the pacing have waited for each other, so their time says little.
+  if (is_paced() && running_ == 1)
+    rested_at_us_ = std::max(rested_at_us_, began_us) + running_us +
+                    std::min(rest_factor_ * running_us, retry_after_max.count() * 1000);
 }
 
 bool admission_gate::is_large_user(std::uint64_t caller) {

@@ -36,6 +36,11 @@ class admission_gate {
   /// Up to so many requests wait for the whole `patience`. More wait for at most `crowd_wait`.
   static constexpr std::size_t burst_size = 1000;
   static constexpr milliseconds crowd_wait{1000};
+  /// A request that runs for less shows that its caller's requests are cheap.
+  static constexpr std::int64_t quick_us = 3000;
+  static constexpr milliseconds quick_credit{2000};
+  /// A paced caller may owe so much rest, so that a few costly requests do not wait.
+  static constexpr std::int64_t owed_rest_us_max = 1'000'000;
   static constexpr milliseconds retry_after_min{1000};
   static constexpr milliseconds retry_after_max{10'000};
 
@@ -60,10 +65,19 @@ class admission_gate {
   void adjust(double pressure);
   /// Lets all later requests enter. Call it after the last `adjust`, while no request waits.
   void lift_limit() { limit_ = UINT32_MAX; }
+  /// For the gate of one caller: its requests then run one at a time, except during the
+  /// `quick_credit` after a quick one.
+  void start_pacing();
+  /// While it is paced, the gate stays shut for so many times the running time of each request,
+  /// but for at most `retry_after_max`.
+  void set_rest_factor(std::int64_t factor) { rest_factor_ = factor; }
+  bool is_paced() const { return paced_from_ && clock_.steady_now() >= *paced_from_; }
+  /// Returns true if no request runs or waits, and the gate need not remember anything.
+  bool is_unused() const;
   /// Destroys the callbacks of the waiting requests without calling them.
   void abandon_waiting();
 
-  std::size_t limit() const { return static_cast<std::size_t>(limit_); }
+  std::size_t limit() const;
   std::size_t waiting() const { return waiting_; }
 
  private:
@@ -109,6 +123,9 @@ class admission_gate {
   boost::unordered_flat_map<std::uint64_t, std::int64_t> usage_us_;
   std::int64_t total_usage_us_ = 0;
   steady_instant faded_at_ = {};
+  std::optional<steady_instant> paced_from_;
+  std::int64_t rest_factor_ = 0;
+  std::int64_t rested_at_us_ = 0;  ///< when the rests for all finished requests would end
 };
 
 }  // namespace resalehub

@@ -130,6 +130,23 @@ TEST_CASE("a caller with few but costly requests waits behind the others", "[adm
   CHECK(costly.served > 300);
 }
 
+TEST_CASE("a paced caller rests after its requests, unless they are quick", "[admission]") {
+  modelled_resource search{1000};
+  const auto [rest_factor, weight, served_min, served_max] =
+      GENERATE(table<int, int, std::size_t, std::size_t>(
+          {{4, 50, 40, 48}, {0, 50, 190, 202}, {4, 1, 495, 500}}));
+  search.gate.set_rest_factor(rest_factor);
+  search.gate.start_pacing();
+  gate_outcomes own;
+  int now_ms = 0;
+  search.run_for(10s, [&, cost = weight] {
+    if (++now_ms % 20 == 0) search.send(own, {.caller = 1}, cost);
+  });
+  CHECK(own.served >= served_min);
+  CHECK(own.served <= served_max);
+  CHECK(search.gate.is_paced() == (weight > 1));
+}
+
 TEST_CASE("finishing goes before new work, and that before crawlers", "[admission]") {
   modelled_resource node{2000};
   gate_outcomes payments, purchases, crawlers;
