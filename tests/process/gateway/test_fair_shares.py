@@ -8,7 +8,7 @@ import socket
 
 import pytest
 
-from harness import pictures
+from harness import imports, pictures
 from harness.client import Client
 from harness.node import Node
 from harness.raw import Closed, RawConnection
@@ -41,8 +41,9 @@ def buffered_bytes(node):
     return float(line.split()[1])
 
 
-def wait_for_log(node, caller, short):
+def wait_for_log(node, caller, short, meanwhile=lambda: None):
     def has_line():
+        meanwhile()
         lines = [one for one in node.log_text().splitlines() if "caller_gives_way" in one]
         named = [(one["caller"], one["resource"]) for one in map(json.loads, lines)]
         return (caller, short) in named
@@ -114,6 +115,25 @@ def test_one_account_cannot_hold_every_connection(start_node, send, kind):
                 stack.callback(greedy.connect(fields={"X-Forwarded-For": address}).disconnect)
         wait_for_log(node, greedy.id, "connections")
         assert_others_are_served(node)
+
+
+def test_costly_scans_of_one_seller_rest_while_others_use_the_node(start_node, send):
+    node = start_node(PROXIED)
+    market = Market(node.http)
+    dealer, other = market.seller(), market.person()
+    rows = [f"AB-{number};Lamp {number};home;good;9" for number in range(4000)]
+    imports.run_import(dealer, "\n".join(["sku;title;category;condition;price", *rows]))
+    fields = {"Authorization": f"Bearer {dealer.api.token}"}
+
+    def scan_beside_another_person():
+        for _ in range(4):
+            send(node, "GET /v1/me/listings?q=nothing", fields)
+        other.api.get("/v1/me/listings?q=nothing").expect(200)
+        other.api.get("/v1/me").expect(200)
+
+    wait_for_log(node, dealer.id, "processor", scan_beside_another_person)
+    assert len(dealer.api.get("/v1/me/listings?sku=AB-17").expect(200)["data"]) == 1
+    assert_others_are_served(node)
 
 
 def test_many_people_behind_one_address_are_not_held_back(start_node):
