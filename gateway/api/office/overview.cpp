@@ -84,7 +84,8 @@ struct fill_progress {
 RESALEHUB_DESCRIBE(fill_progress, is_complete, percent, awaits_upgrade)
 
 task<result<fill_progress>> read_fill_progress(const request_context& context) {
-  if (context.services().ports.entities.cluster_format() < first_figures_format)
+  // The gate of a retired format opens just after the start, and then there is more to fill in.
+  if (context.services().ports.entities.cluster_format() < oldest_written_format)
     co_return fill_progress{.is_complete = false, .percent = 0, .awaits_upgrade = true};
   CO_TRY(unfilled, co_await count_unfilled_slots(context));
   const auto filled = std::max<std::int64_t>(slots_max - unfilled, 0);
