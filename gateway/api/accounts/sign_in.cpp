@@ -123,9 +123,10 @@ handler_result login(request_context& context, const login_body& body) {
   }
   CO_TRY(matches, co_await passwords.matches(body.password.value, account->password_hash));
   if (!matches) {
-    boost::asio::steady_timer earliest_response{
-        context.loop.executor, login_refusal_time_min - (clock.steady_now() - started)};
-    co_await earliest_response.async_wait(boost::asio::use_awaitable_t<loop_executor>{});
+    if (const auto left = started + login_refusal_time_min - clock.steady_now(); left.count() > 0) {
+      boost::asio::steady_timer earliest_response{context.loop.executor, left};
+      co_await earliest_response.async_wait(boost::asio::use_awaitable_t<loop_executor>{});
+    }
     co_return problem{code::unauthenticated, "The e-mail address or the password is wrong."};
   }
   const user::sign_in_evidence evidence{.epoch = account->sign_in.epoch};
